@@ -196,7 +196,7 @@ test.each([
   const world = new World();
   const host = new Host(window);
   const session = new Session({ key: 'inb_1', origin: 'http://x', host, store: memory(), env: world });
-  session.proactive = { text: 'Can I help?', from };
+  session.form.proactive = { text: 'Can I help?', from };
   render(<App session={session} host={host} />, document.body);
   session.start();
   const bot = { id: 'bot_1', name: 'Robin' };

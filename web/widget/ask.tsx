@@ -6,9 +6,16 @@ import { Avatar, Icon } from './icon';
 import type { Session } from './session';
 import { t, errorText } from './i18n';
 
+/** Answers the question for the e-mail address. Errors: Refusal. */
+export async function giveEmail({ connection, customer, drafts }: Session, email: string): Promise<void> {
+  await connection.call('give_email', { email });
+  drafts.set('email', '');
+  customer.identity = { ...customer.identity, email };
+}
+
 /** Two automatic messages: what the e-mail address is for, and the field for it. The answer is no message. */
 export function Ask({ session }: { session: Session }) {
-  const { email } = session.identity;
+  const { email } = session.customer.identity;
   const from = session.inbox?.centre || session.inbox?.name || t('we');
   return (
     <>
@@ -28,7 +35,7 @@ export function Ask({ session }: { session: Session }) {
             session={session}
             class="b ask"
             button={t('giveEmail')}
-            give={(typed) => session.giveEmail(typed)}
+            give={(typed) => giveEmail(session, typed)}
           />
         )}
       </div>
@@ -56,7 +63,7 @@ interface Props {
 
 /** The field for the e-mail address, with a button that uses it. What is typed is kept in one draft for all of them. */
 export function EmailForm({ session, class: name, button, give, asks = true, children }: Props) {
-  const [typed, setTyped] = useState(session.draft('email'));
+  const [typed, setTyped] = useState(session.drafts.get('email'));
   const [fault, setFault] = useState('');
   const [busy, setBusy] = useState(false);
 
@@ -92,7 +99,7 @@ export function EmailForm({ session, class: name, button, give, asks = true, chi
           {...(fault && { 'aria-invalid': true, 'aria-describedby': 'email-fault' })}
           onInput={(e) => {
             setTyped(e.currentTarget.value);
-            session.keepDraft('email', e.currentTarget.value);
+            session.drafts.set('email', e.currentTarget.value);
           }}
         />
       )}

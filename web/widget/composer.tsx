@@ -20,7 +20,7 @@ const NEARLY = 0.95;
  */
 export function Composer({ session, hint, begin }: { session: Session; hint: string; begin?: () => void }) {
   const conv = session.current ?? NEW;
-  const [text, setText] = useState(session.draft(conv));
+  const [text, setText] = useState(session.drafts.get(conv));
   const area = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const emojis = useRef<HTMLSpanElement>(null);
@@ -41,14 +41,14 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
   const switchDraft = useEffectEvent(() => {
     // A new conversation receives its identifier while the visitor is typing; the draft moves to it.
     if (shownFor.current === NEW && conv !== NEW) {
-      session.keepDraft(NEW, '');
-      session.keepDraft(conv, text);
-    } else if (shownFor.current !== conv) setText(session.draft(conv));
+      session.drafts.set(NEW, '');
+      session.drafts.set(conv, text);
+    } else if (shownFor.current !== conv) setText(session.drafts.get(conv));
     shownFor.current = conv;
   });
   useLayoutEffect(() => switchDraft(), [conv]);
-  const readDraft = useEffectEvent(() => setText(session.draft(conv)));
-  useLayoutEffect(() => readDraft(), [session.redrafted]);
+  const readDraft = useEffectEvent(() => setText(session.drafts.get(conv)));
+  useLayoutEffect(() => readDraft(), [session.drafts.revision]);
   // Files can be dropped anywhere in the chat: the browser would open a file dropped beside the text field.
   const acceptDrops = useEffectEvent(() => {
     const over = (e: DragEvent) => {
@@ -64,8 +64,8 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
 
   function write(value: string): void {
     setText(value);
-    session.editDraft(conv, value);
-    session.typed(value);
+    session.drafts.edit(conv, value);
+    if (session.conv) session.lane.typed(session.conv.conv, value, session.inbox?.peek === true);
   }
 
   function send(): void {
@@ -76,7 +76,7 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
         text,
         ready.map((u) => u.file!),
       );
-    session.keepDraft(conv, '');
+    session.drafts.set(conv, '');
     setText('');
     files.sent();
     area.current?.focus();

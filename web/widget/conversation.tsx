@@ -16,6 +16,7 @@ import { Menu } from './menu';
 import { ContinueButton, mergeOf } from './merged';
 import type { Session } from './session';
 import { Strip } from './strip';
+import { waitStatus } from './wait';
 import { waitsForAgent } from './waiting';
 
 // Both are one script, because the first message leads from one to the other.
@@ -43,8 +44,8 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   const writes = () =>
     !over ||
     Boolean(conv.score) ||
-    session.draft(conv.conv) !== '' ||
-    (session.holding > 0 && session.files(conv.conv) !== '[]');
+    session.drafts.get(conv.conv) !== '' ||
+    (session.holding > 0 && session.files.get(conv.conv) !== null);
   const [reading, setReading] = useState(writes);
   const [sound, setSound] = useState(session.tick.on);
   const [mailing, setMailing] = useState(false);
@@ -117,7 +118,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
     over && !merge
       ? t('endedAt', { when: when(endOf(conv), session.connection.now()) })
       : waiting
-        ? session.wait.title
+        ? waitStatus(session).title
         : (conv && inbox?.centre) || '';
   return (
     <>

@@ -6,6 +6,9 @@ import type { Store } from '@parley/client';
  * something else in place of that one, a tab that still shows it stores it again.
  */
 export class Drafts {
+  /** Increases when a draft changes outside of the text field, which then shows it. */
+  revision = 0;
+
   #store: Store;
   #prefix: string;
   /** The texts of this tab. */
@@ -57,6 +60,12 @@ export class Drafts {
     this.#own.delete(name);
     this.#inherited.delete(name);
     this.#write(name, []);
+  }
+
+  /** Drops the texts of this tab from memory, after the store was emptied. */
+  reset(): void {
+    this.#own.clear();
+    this.#inherited.clear();
   }
 
   #stored(name: string): string[] {

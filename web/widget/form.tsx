@@ -4,13 +4,14 @@ import { blank } from '../kit/blank';
 import { oct } from '../kit/icons';
 import { losesDigits } from '../kit/number';
 import { useEffectEvent } from '../kit/useEffectEvent';
+import { answerWords, availabilityWords } from './availability';
 import { emailFault } from './format';
 import { useCalm } from './hooks';
 import { autoDir, errorText, number, t } from './i18n';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
 import type { Session } from './session';
-import { answerWords, availabilityWords } from './wait';
+import type { StartForm } from './startForm';
 
 const Articles = later(() => import('./helpCentre').then((m) => m.Articles));
 const Direct = later(() => import('./conversation').then((m) => m.Direct));
@@ -38,9 +39,10 @@ const TICKET: readonly Asked[] = [
  * chat loads this file when it shows the form.
  */
 export function Form({ session }: { session: Session }) {
-  const { identity: known, inbox } = session;
-  const [typed, setTyped] = useState<Typed>(() => ({ ...known, ...session.typedForm }));
-  const [faults, setFaults] = useState<Faults>(() => told(session.formFault));
+  const { inbox } = session;
+  const known = session.customer.identity;
+  const [typed, setTyped] = useState<Typed>(() => ({ ...known, ...session.form.values }));
+  const [faults, setFaults] = useState<Faults>(() => told(session.form.fault));
   /** Begins the conversation for which articles are shown. */
   const [asked, setAsked] = useState<((arrival?: string) => void) | null>(null);
   const form = useRef<HTMLFormElement>(null);
@@ -48,10 +50,10 @@ export function Form({ session }: { session: Session }) {
     if (inbox?.articles) void Articles.early();
   }, [inbox?.articles]);
   // The answer to an agent passes the bot. A proactive message without an agent has the name of the centre.
-  const toAgent = session.proactive !== null && session.proactive.from !== (inbox?.centre || inbox?.name);
+  const toAgent = session.form.proactive !== null && session.form.proactive.from !== (inbox?.centre || inbox?.name);
   const open = session.availabilityFor(String(typed[TOPIC] ?? ''), toAgent);
   const only = open?.state === 'message' && open.ticket === true;
-  const ticket = session.byMail || only;
+  const ticket = session.form.byMail || only;
   const askedFor = ticket
     ? (inbox?.ticket_form ?? TICKET)
     : inbox?.no_form
@@ -59,9 +61,12 @@ export function Form({ session }: { session: Session }) {
       : (inbox?.form ?? ['name', 'email'].map((key): Asked => ({ key, required: !inbox?.anonymous })));
   // The site has said who a signed-in customer is, but perhaps no e-mail address.
   const fields = askedFor.flatMap((field) => {
-    if (field.key === 'text' || (session.signedIn && (field.key === 'name' || (field.key === 'email' && !ticket))))
+    if (
+      field.key === 'text' ||
+      (session.customer.signedIn && (field.key === 'name' || (field.key === 'email' && !ticket)))
+    )
       return [];
-    return session.signedIn && field.key === 'email' ? { ...field, required: false } : field;
+    return session.customer.signedIn && field.key === 'email' ? { ...field, required: false } : field;
   });
   // A field that the form no longer has stays if something was typed into it.
   const seen = useRef(new Map<string, Asked>()).current;
@@ -84,10 +89,10 @@ export function Form({ session }: { session: Session }) {
     ...(inbox?.consent ? [CONSENT] : []),
   ];
   const direct = inbox?.no_form && keys.length === 1 && !ticket;
-  const textOf = (key: string) => (key === TEXT ? session.draft('new') : String(typed[key] ?? ''));
+  const textOf = (key: string) => (key === TEXT ? session.drafts.get('new') : String(typed[key] ?? ''));
   // The server may have refused the form because it has changed. A node of release 0.3 sends it only in hello.
   useEffect(() => {
-    if (!told(session.formFault)[FORM]) return;
+    if (!told(session.form.fault)[FORM]) return;
     session.connection.stop();
     session.start();
   }, [session]);
@@ -102,7 +107,7 @@ export function Form({ session }: { session: Session }) {
   const focusFirst = useEffectEvent(() => {
     // A visitor whose chat was removed or became a form in mid-sentence goes on typing the message.
     const text =
-      (session.removed || (inbox?.no_form && textOf(TEXT))) &&
+      (session.form.removed || (inbox?.no_form && textOf(TEXT))) &&
       (document.getElementById(idOf(TEXT)) as HTMLTextAreaElement | null);
     if (text) text.selectionStart = text.value.length;
     const empty =
@@ -119,8 +124,8 @@ export function Form({ session }: { session: Session }) {
 
   function put(key: string, value: string | boolean): void {
     const now = { ...typed };
-    if (key === TEXT) session.editDraft('new', String(value));
-    else session.typedForm = Object.assign(now, { [key]: value });
+    if (key === TEXT) session.drafts.edit('new', String(value));
+    else session.form.values = Object.assign(now, { [key]: value });
     setTyped(now);
   }
 
@@ -153,8 +158,8 @@ export function Form({ session }: { session: Session }) {
     const asks = (key: string) => (fields.some((f) => f.key === key) ? textOf(key).trim() : '');
     const values = Object.keys(answers).length > 0 ? answers : undefined;
     const begin = (arrival?: string) => {
-      session.keepDraft('new', '');
-      session.typedForm = rest;
+      session.drafts.set('new', '');
+      session.form.values = rest;
       session.begin(
         {
           name: asks('name') || (ticket || typed.name !== known.name ? textOf('name').trim() : ''),
@@ -168,7 +173,7 @@ export function Form({ session }: { session: Session }) {
         },
       );
     };
-    if (inbox?.articles && !ticket && !session.formFault) setAsked(() => begin);
+    if (inbox?.articles && !ticket && !session.form.fault) setAsked(() => begin);
     else begin();
   }
 
@@ -178,7 +183,7 @@ export function Form({ session }: { session: Session }) {
   // The two buttons stand at different ends, where the one that was pressed is removed: pressing twice must not lead
   // back.
   const other = (label: string) => (
-    <button class="btn" type="button" onClick={() => session.answerByMail(!ticket)}>
+    <button class="btn" type="button" onClick={() => answerByMail(session, !ticket)}>
       {label}
     </button>
   );
@@ -209,16 +214,16 @@ export function Form({ session }: { session: Session }) {
   const control = (key: string) => ({ id: idOf(key), ...invalid(faults[key], idOf(key)) });
   const translated = inbox?.greeting_translated && !session.defaultGreeting;
   const greeting = translated ? session.translatedGreeting : inbox?.greeting;
-  const said = session.proactive ?? (direct && greeting && { from: inbox.centre || inbox.name, text: greeting });
+  const said = session.form.proactive ?? (direct && greeting && { from: inbox.centre || inbox.name, text: greeting });
   const above = (
     <>
-      {session.removed && (
+      {session.form.removed && (
         <p>
           <b>{t('hasEnded')}</b>
         </p>
       )}
       <p class="now" role="status">
-        {session.byMail
+        {session.form.byMail
           ? answerWords(inbox?.mail)
           : availabilityWords(open, inbox?.mail === true) || (wasOnly.current && t('availableNow'))}
       </p>
@@ -367,7 +372,7 @@ function read(
  * Assigns the server's errors to the fields that they refer to, or to the message if they refer to none. Unlike the
  * widget, which knows why, the server says only which fields are missing or not allowed.
  */
-function told(refused: Session['formFault']): Faults {
+function told(refused: StartForm['fault']): Faults {
   if (!refused) return {};
   const own = errorText(refused.code, refused.message);
   const {
@@ -498,4 +503,10 @@ function Fault({ fault, id }: { fault?: string; id: string }) {
       {fault}
     </p>
   ) : null;
+}
+
+/** Switches between the form for a chat and the form for a message that is answered by e-mail. */
+function answerByMail(session: Session, byMail: boolean): void {
+  session.form.byMail = byMail;
+  session.changed();
 }

@@ -31,7 +31,7 @@ function Home({ session, back }: Props) {
   const [typed, setTyped] = useState('');
   const [category, setCategory] = useState<ArticleCategory>();
   const [article, setArticle] = useState<ArticleSummary>();
-  const [chosen, setChosen] = useState(session.draft(CHOSEN_LANGUAGE));
+  const [chosen, setChosen] = useState(session.drafts.get(CHOSEN_LANGUAGE));
   const language = readerLanguages(session).join();
   const query = typed.trim();
   const filter = useMemo(() => (query ? { query, language } : { category: 'none', language }), [query, language]);
@@ -40,7 +40,7 @@ function Home({ session, back }: Props) {
   // A search without matches shows the categories, where the customer can go on.
   const hasMatches = found?.filter.query && found.articles.length > 0;
   function choose(tag: string): void {
-    session.keepDraft(CHOSEN_LANGUAGE, tag);
+    session.drafts.set(CHOSEN_LANGUAGE, tag);
     setChosen(tag);
   }
   function clearOnEscape(event: KeyboardEvent): void {

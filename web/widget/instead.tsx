@@ -1,9 +1,10 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { EmailForm, refusalOf } from './ask';
+import { answerWords } from './availability';
 import { leaveMessage } from './leave';
 import type { Session } from './session';
 import { t } from './i18n';
-import { answerWords } from './wait';
+import { waitStatus } from './wait';
 
 /**
  * Asks a waiting customer who wants to leave a message (F35). It says before that the place in the queue is lost, and
@@ -11,8 +12,8 @@ import { answerWords } from './wait';
  * moment was meant for the text field.
  */
 export function Instead({ session, stay }: { session: Session; stay: () => void }) {
-  const [lacks, setLacks] = useState(!session.identity.email && !session.signedIn);
-  const answer = answerWords(session.inbox?.mail, session.identity.email);
+  const [lacks, setLacks] = useState(!session.customer.identity.email && !session.customer.signedIn);
+  const answer = answerWords(session.inbox?.mail, session.customer.identity.email);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => (box.current?.querySelector('input') ?? box.current)?.focus(), []);
   const give = async (email: string) => {
@@ -26,7 +27,7 @@ export function Instead({ session, stay }: { session: Session; stay: () => void 
   return (
     <div ref={box} tabIndex={-1}>
       <p class="lose">
-        {session.place?.shown ? t('losesPlace') : ''} {session.wait.more !== answer && answer}
+        {session.place?.shown ? t('losesPlace') : ''} {waitStatus(session).more !== answer && answer}
       </p>
       <EmailForm session={session} class="ask" button={t('leaveMessage')} give={give} asks={lacks}>
         <button type="button" class="btn" onClick={stay}>

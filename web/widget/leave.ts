@@ -8,9 +8,10 @@ import type { Session } from './session';
  * visitor wrote. Errors: Refusal.
  */
 export async function leaveMessage(session: Session, email: string): Promise<void> {
-  const { conv, thread, identity, inbox } = session;
+  const { conv, thread, inbox } = session;
+  const { identity } = session.customer;
   if (!conv) return;
-  const text = session.draft(conv.conv);
+  const text = session.drafts.get(conv.conv);
   try {
     const left = await session.connection.call('ticket', {
       conv: conv.conv,
@@ -18,17 +19,17 @@ export async function leaveMessage(session: Session, email: string): Promise<voi
       ...(email && { email }),
       ...(inbox?.consent && { consent: true }),
     });
-    if (session.draft(conv.conv) === text) session.keepDraft(conv.conv, '');
-    session.redrafted++;
+    if (session.drafts.get(conv.conv) === text) session.drafts.set(conv.conv, '');
+    session.drafts.revision++;
     if (left.conv !== conv.conv) session.show(left.conv);
   } catch (error) {
     if ((error as Refusal).code !== 'conversation_ended') throw error;
     const texts =
       thread?.events.map((e) => (e.ev === 'message' && e.body.from.kind === 'customer' ? e.body.text : '')) ?? [];
-    session.keepDraft(NEW, texts.filter(Boolean).join('\n'));
-    session.byMail = true;
+    session.drafts.set(NEW, texts.filter(Boolean).join('\n'));
+    session.form.byMail = true;
     session.show(NEW);
   }
-  session.keepDraft('email', '');
-  session.identity = { ...identity, email: email || identity.email };
+  session.drafts.set('email', '');
+  session.customer.identity = { ...identity, email: email || identity.email };
 }

@@ -1,5 +1,4 @@
 import { memory, type Store } from '@parley/client';
-import type { View } from './session';
 
 /** The storage of the frame. lasting is false if it does not survive a reload. */
 export interface Kept {
@@ -43,6 +42,14 @@ export function local(storage = () => localStorage): Kept {
     ],
   };
   return { store, lasting: true };
+}
+
+/** What one tab shows. It is kept when the visitor moves to another page. */
+export interface View {
+  /** The conversation on screen, or null for the list or the form. */
+  conv: string | null;
+  /** How far above the end the visitor has scrolled, in pixels. */
+  below: number;
 }
 
 const VIEW = 'parley:view';

@@ -20,6 +20,7 @@ import { type Line, type Note, type Progress, lines, unanswered } from './lines'
 import type { Session } from './session';
 import { authorName, count as counted, t } from './i18n';
 import { useStream } from './useStream';
+import { waitStatus } from './wait';
 import { offersChat, Waiting, waitsForAgent } from './waiting';
 
 const Instead = later(() => import('./instead').then((m) => m.Instead));
@@ -45,7 +46,7 @@ export function Log({ session }: { session: Session }) {
   const [below, setBelow] = useState(0);
   const [instead, setInstead] = useState(false);
   const { conv, thread } = session;
-  const { items, echoes } = session.pending;
+  const { items, echoes } = session.pending.of(session.current, thread?.events);
   const stream = useStream(session);
   const shown = lines({
     events: thread?.events ?? [],
@@ -61,7 +62,7 @@ export function Log({ session }: { session: Session }) {
   const waiting = waitsForAgent(session);
   // Nobody is available, so the question for the e-mail address is asked once more, below the reason (F34).
   const again = useRef('');
-  if (conv && waiting && session.place?.unstaffed && !session.identity.email) again.current = conv.conv;
+  if (conv && waiting && session.place?.unstaffed && !session.customer.identity.email) again.current = conv.conv;
   // The question does not move while somebody types the address, because its field would lose the focus.
   const moved = useRef(false);
   if (!box.current?.querySelector('.b.ask')?.contains(document.activeElement))
@@ -91,7 +92,7 @@ export function Log({ session }: { session: Session }) {
     if (wanted.current > 0 && thread?.loaded) {
       const room = el.scrollHeight - el.clientHeight;
       el.scrollTop = room - wanted.current;
-      if (room < wanted.current && thread.more) session.older();
+      if (room < wanted.current && thread.more) loadOlder(session);
       else wanted.current = 0;
     } else if (was.atEnd) el.scrollTop = el.scrollHeight;
     else if (first < was.first) el.scrollTop += el.scrollHeight - was.height;
@@ -114,7 +115,7 @@ export function Log({ session }: { session: Session }) {
     held.current.atEnd = distance < END_PX;
     if (wanted.current === 0) view.below = held.current.atEnd ? 0 : distance;
     if (held.current.atEnd) setBelow(0);
-    if (el.scrollTop < AHEAD_PX) session.older();
+    if (el.scrollTop < AHEAD_PX) loadOlder(session);
   }
 
   function toEnd(): void {
@@ -141,7 +142,7 @@ export function Log({ session }: { session: Session }) {
           );
         })}
         {waiting && (
-          <Waiting place={session.place} words={session.wait}>
+          <Waiting place={session.place} words={waitStatus(session)}>
             {conv && !session.ticket && (
               <div style={calm}>
                 {instead ? (
@@ -341,4 +342,11 @@ class RowBoundary extends Component<{ item: Line | Note }, { failed?: boolean }>
   override render() {
     return this.state.failed ? <p dir="auto">{this.props.item.text}</p> : this.props.children;
   }
+}
+
+/** Loads the previous page of events. An error is not reported, because the strip shows the state of the connection. */
+function loadOlder(session: Session): void {
+  const { thread } = session;
+  const done = () => session.changed();
+  if (thread?.more && !thread.loading) void thread.older().then(done, done);
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { check, clock, oct } from '../kit/icons';
 import { useEffectEvent } from '../kit/useEffectEvent';
-import { EmailForm, refusalOf } from './ask';
+import { EmailForm, giveEmail, refusalOf } from './ask';
 import { t } from './i18n';
 import { Icon } from './icon';
 import type { Session } from './session';
@@ -12,7 +12,7 @@ import type { Session } from './session';
  */
 export function Mailing({ session, close }: { session: Session; close: () => void }) {
   const [asked, setAsked] = useState({ after: 0, asks: false, fault: '' });
-  const { email } = session.identity;
+  const { email } = session.customer.identity;
   const report = session.thread?.events
     .filter((e) => e.ev === 'mail' && e.body.kind === 'transcript' && e.seq > asked.after)
     .at(-1);
@@ -32,7 +32,7 @@ export function Mailing({ session, close }: { session: Session; close: () => voi
   useEffect(() => onOpen(), []);
 
   if (asked.asks) {
-    const give = (typed: string) => session.giveEmail(typed).then(send);
+    const give = (typed: string) => giveEmail(session, typed).then(send);
     return (
       <div class="strip ask">
         <EmailForm session={session} class="ask" button={t('mailIt')} give={give}>

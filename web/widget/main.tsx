@@ -57,7 +57,7 @@ async function start(): Promise<void> {
       session.emit('change', null);
     },
   );
-  session.follow(window);
+  session.followOtherTabs(window);
   stage?.direct(session);
   await language(session);
   render(<App session={session} host={host} />, document.getElementById('root')!);
@@ -74,7 +74,7 @@ async function language(session: Session): Promise<void> {
   if (!there) setTimeout(() => void language(session), AGAIN_MS);
   document.documentElement.lang = i18n.locale;
   document.documentElement.dir = direction();
-  session.reworded();
+  session.publish();
 }
 
 allowTranslation(document);

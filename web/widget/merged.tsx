@@ -11,8 +11,8 @@ export function mergeOf({ conv, thread }: Session): EventOf<'closed'> | undefine
 }
 
 function moveDraft(session: Session, from: string, to: string): void {
-  session.keepDraft(to, [session.draft(to), session.draft(from)].filter(Boolean).join('\n'));
-  session.keepDraft(from, '');
+  session.drafts.set(to, [session.drafts.get(to), session.drafts.get(from)].filter(Boolean).join('\n'));
+  session.drafts.set(from, '');
 }
 
 /**

@@ -31,8 +31,8 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
   // messages.
   const draft = `rating:${conv.conv}`;
   const chosen = `score:${conv.conv}`;
-  const [score, setScore] = useState((session.draft(chosen) || conv.score) as Score | undefined);
-  const [comment, setComment] = useState(session.draft(draft));
+  const [score, setScore] = useState((session.drafts.get(chosen) || conv.score) as Score | undefined);
+  const [comment, setComment] = useState(session.drafts.get(draft));
   const [state, setState] = useState<'asking' | 'sending' | 'thanks'>('asking');
   const [fault, setFault] = useState('');
   const thanked = state === 'thanks';
@@ -49,7 +49,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
 
   function put(text: string): void {
     setComment(text);
-    session.keepDraft(draft, text);
+    session.drafts.set(draft, text);
   }
 
   async function submit(event: Event): Promise<void> {
@@ -59,9 +59,9 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
     setFault('');
     setState('sending');
     try {
-      await session.rate(score, comment.trim());
-      session.keepDraft(draft, '');
-      session.keepDraft(chosen, '');
+      await rate(session, score, comment.trim());
+      session.drafts.set(draft, '');
+      session.drafts.set(chosen, '');
       setState('thanks');
     } catch (error) {
       setState('asking');
@@ -114,7 +114,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
               name="score"
               value={value}
               checked={score === value}
-              onChange={() => (setScore(value), session.keepDraft(chosen, value))}
+              onChange={() => (setScore(value), session.drafts.set(chosen, value))}
             />
             <Icon of={face} />
             {t(value)}
@@ -146,4 +146,13 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
       {after}
     </form>
   );
+}
+
+/** Rates the conversation on screen. Errors: Refusal. */
+async function rate(session: Session, score: Score, comment: string): Promise<void> {
+  if (!session.conv) return;
+  const { conv } = session.conv;
+  session.rated = conv;
+  await session.connection.call('rate', { conv, score, ...(comment && { comment }) });
+  session.page.event('rating_submitted', { score });
 }

@@ -5,7 +5,7 @@ export const CHOSEN_LANGUAGE = 'article-language';
 
 /** Returns the languages among which the server chooses for articles, the preferred one first. */
 export function readerLanguages(session: Session): string[] {
-  const tags = [session.draft(CHOSEN_LANGUAGE), session.host.language, ...navigator.languages];
+  const tags = [session.drafts.get(CHOSEN_LANGUAGE), session.host.language, ...navigator.languages];
   return [...new Set(tags.filter(Boolean))];
 }
 

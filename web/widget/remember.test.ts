@@ -165,7 +165,7 @@ test('another user of the site is noticed after a restart', async () => {
   const { site, page } = await customer();
   await page.post({ parley: 'user', user: { id: 'anna' } });
   const next = await load(WWW, site, memory());
-  expect(next.session.user).toBe('anna');
+  expect(next.session.customer.id).toBe('anna');
   await next.post({ parley: 'user', user: { id: 'ben' } });
   expect(site).toEqual({ known: false, visitor: SIGNED_OUT });
 });

@@ -132,16 +132,16 @@ export function remember(session: Session, key: string, store: Store, offered = 
     const { known } = session;
     const shared = visitor.get('shared');
     if (!session.inbox.remember_on_site) {
-      if (shared === RESTORED && !session.signedIn) return session.logout();
+      if (shared === RESTORED && !session.customer.signedIn) return session.logout();
       visitor.set('shared', '');
       tell({ known: false, visitor: '' });
-    } else if (session.signedIn) {
+    } else if (session.customer.signedIn) {
       // The anonymous secret has expired with the sign-in.
       visitor.set('shared', '');
       tell({ known, ...(shared && { visitor: SIGNED_OUT }) });
     } else if (offered === visitor.secret || visitor.isAt(host.origin)) {
       visitor.set('shared', shared || GIVEN);
-      tell({ known, visitor: visitor.secret + session.user });
+      tell({ known, visitor: visitor.secret + session.customer.id });
     } else tell({ known, ...(visitor.isForgotten(offered) && { visitor: SIGNED_OUT }) });
   }
 

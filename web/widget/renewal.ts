@@ -13,9 +13,13 @@ const IDLE_MS = 5000;
 export function renew(session: Session, host: Host, self: Window): void {
   const mine = self.document.querySelector<HTMLScriptElement>('script[type=module][src]')?.getAttribute('src');
   session.connection.on('hello', () => {
-    if (session.newer || !mine || !session.lostOnce) return;
+    if (session.newer || !mine || !session.outages.occurred) return;
     void self.fetch(self.location.pathname + self.location.search, { cache: 'no-cache' }).then(
-      async (answer) => answer.ok && isNewer(await answer.text(), mine) && session.renewed(),
+      async (answer) => {
+        if (!answer.ok || !isNewer(await answer.text(), mine)) return;
+        session.newer = true;
+        session.changed();
+      },
       () => {}, // checked again after the next outage
     );
   });

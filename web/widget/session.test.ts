@@ -5,6 +5,7 @@ import { settle, World } from '../client/fake';
 import { Host } from './host';
 import { leaveMessage } from './leave';
 import { Session } from './session';
+import { announceWait, waitStatus } from './wait';
 
 const INBOX = { id: 'inb_1', name: 'Shop', anonymous: true, peek: true, rating: true, centre: 'Shop' };
 const conv = (over = {}) =>
@@ -87,14 +88,14 @@ test('a first line starts a conversation that is on screen before the server kno
   session.begin({ name: 'Anna', email: '' }, 'Hello');
   await settle();
   expect(session.current).toBe(NEW);
-  expect(session.pending.items).toHaveLength(1);
+  expect(session.pending.of(session.current, session.thread?.events).items).toHaveLength(1);
   const start = peer.of('start')[0]!;
   expect(start.body).toMatchObject({ name: 'Anna', text: 'Hello' });
   expect(start.body.email).toBeUndefined();
   peer.ok(start, { conv: 'cnv_9', number: 9, seq: 2, at: 1 });
   await settle();
   expect(session.current).toBe('cnv_9');
-  expect(session.pending.echoes).toHaveLength(1);
+  expect(session.pending.of(session.current, session.thread?.events).echoes).toHaveLength(1);
   peer.say({ ev: 'started', conv: 'cnv_9', seq: 1, at: 1, body: { number: 9 } });
   peer.say({
     ev: 'message',
@@ -103,7 +104,7 @@ test('a first line starts a conversation that is on screen before the server kno
     at: 1,
     body: { from: { kind: 'customer' }, text: 'Hello', key: start.key },
   });
-  expect(session.pending.echoes).toHaveLength(0);
+  expect(session.pending.of(session.current, session.thread?.events).echoes).toHaveLength(0);
   expect(session.thread?.events.map((e) => e.seq)).toEqual([1, 2]);
   expect(session.conv).toMatchObject({ status: 'new', number: 9 });
 });
@@ -137,25 +138,25 @@ test('a conversation that was deleted disappears', async () => {
 test('a conversation that is erased leaves what was being typed, and no name or address', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
-  session.identity = { name: 'Olga', email: 'olga@example.org' };
-  session.keepDraft('cnv_1', 'My address is');
+  session.customer.identity = { name: 'Olga', email: 'olga@example.org' };
+  session.drafts.set('cnv_1', 'My address is');
   peer.say({ ev: 'hidden', conv: 'cnv_1', body: { erased: true } });
-  expect([session.removed, session.draft('new'), session.draft('cnv_1'), session.identity]).toEqual([
-    true,
-    'My address is',
-    '',
-    { name: '', email: '' },
-  ]);
+  expect([
+    session.form.removed,
+    session.drafts.get('new'),
+    session.drafts.get('cnv_1'),
+    session.customer.identity,
+  ]).toEqual([true, 'My address is', '', { name: '', email: '' }]);
 });
 
 test('name and address are forgotten also if the conversation was erased while there was no connection', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
-  session.identity = { name: 'Olga', email: 'olga@example.org' };
+  session.customer.identity = { name: 'Olga', email: 'olga@example.org' };
   peer.drop();
   await world.pass(2000);
   await world.connect({ inbox: INBOX, conversations: [] });
-  expect([session.removed, session.identity]).toEqual([true, { name: '', email: '' }]);
+  expect([session.form.removed, session.customer.identity]).toEqual([true, { name: '', email: '' }]);
 });
 
 test('an estimate that did not come true is not told any longer', async () => {
@@ -239,6 +240,7 @@ test('a customer who waits is told why, and nothing else anywhere', async () => 
   const { world, session } = visitor();
   const said: string[] = [];
   session.on('say', (words) => said.push(words));
+  announceWait(session, (words) => said.push(words));
   const talk = conv({ status: 'new', seq: 4 });
   const peer = await world.connect({ inbox: INBOX, conversations: [talk] });
   const events = [
@@ -247,16 +249,16 @@ test('a customer who waits is told why, and nothing else anywhere', async () => 
   ];
   peer.ok(peer.of('history')[0]!, { events, more: false });
   await settle();
-  expect(session.wait).toEqual({ title: 'Looking for somebody for you' });
+  expect(waitStatus(session)).toEqual({ title: 'Looking for somebody for you' });
   const until = new Date(2026, 1, 3, 14, 32).getTime();
   peer.say({ ev: 'queue', conv: 'cnv_1', body: { position: 0, return_until: until } });
-  expect(session.wait.title).toBe('Marta is not available at the moment');
-  expect(session.wait.more).toMatch(/^If Marta is not back by 0?2:32/);
+  expect(waitStatus(session).title).toBe('Marta is not available at the moment');
+  expect(waitStatus(session).more).toMatch(/^If Marta is not back by 0?2:32/);
   peer.say({ ev: 'queue', conv: 'cnv_1', body: { position: 0, unstaffed: true } });
-  expect(session.wait.title).toBe('Nobody is available at the moment');
+  expect(waitStatus(session).title).toBe('Nobody is available at the moment');
   expect(said).toEqual(['Marta is not available at the moment', 'Nobody is available at the moment']);
   peer.say({ ev: 'queue', conv: 'cnv_1', body: { position: 2 } });
-  expect(session.wait).toEqual({ title: 'Looking for somebody for you' });
+  expect(waitStatus(session)).toEqual({ title: 'Looking for somebody for you' });
   peer.say({ ev: 'queue', conv: 'cnv_1', body: { position: 0, unstaffed: true } });
   peer.drop();
   await world.pass(60_000);
@@ -271,8 +273,8 @@ test('a start that is refused is in the form again; one too many goes into the o
   await settle();
   peer.refuse(peer.of('start')[0]!, 'email_invalid');
   await settle();
-  expect(session.formFault?.code).toBe('email_invalid');
-  expect(session.draft('new')).toBe('Hello');
+  expect(session.form.fault?.code).toBe('email_invalid');
+  expect(session.drafts.get('new')).toBe('Hello');
   expect(session.outbox.items).toEqual([]);
   session.begin({ name: '', email: '' }, 'Hello');
   await settle();
@@ -292,9 +294,9 @@ test.each([
     const { world, session, store } = visitor();
     const other = visitor(store);
     const peer = await world.connect({ inbox: INBOX });
-    session.keepDraft(NEW, typed);
-    other.session.keepDraft(NEW, 'Hello');
-    other.session.keepDraft(NEW, ''); // sent
+    session.drafts.set(NEW, typed);
+    other.session.drafts.set(NEW, 'Hello');
+    other.session.drafts.set(NEW, ''); // sent
     peer.say({ ev: 'started', conv: 'cnv_7', seq: 1, at: 1, body: { number: 7 } });
     peer.say({
       ev: 'message',
@@ -303,7 +305,7 @@ test.each([
       at: 1,
       body: { from: { kind: 'customer' }, text: 'Hello', key: 'k' },
     });
-    expect([session.current, session.draft('cnv_7'), session.draft(NEW)]).toEqual(['cnv_7', draft, '']);
+    expect([session.current, session.drafts.get('cnv_7'), session.drafts.get(NEW)]).toEqual(['cnv_7', draft, '']);
   },
 );
 
@@ -315,7 +317,7 @@ test.each([
   async (typed, draft) => {
     const { world, session } = visitor();
     const first = await world.connect({ inbox: INBOX });
-    session.keepDraft(NEW, typed);
+    session.drafts.set(NEW, typed);
     first.drop();
     await world.pass(60_000);
     const peer = await world.connect({ inbox: INBOX, conversations: [conv({ conv: 'cnv_7', status: 'new', seq: 2 })] });
@@ -327,19 +329,19 @@ test.each([
       more: false,
     });
     await settle();
-    expect([session.current, session.draft('cnv_7'), session.draft(NEW)]).toEqual(['cnv_7', draft, '']);
+    expect([session.current, session.drafts.get('cnv_7'), session.drafts.get(NEW)]).toEqual(['cnv_7', draft, '']);
   },
 );
 
 test('a conversation that another tab has started and ended leaves the form text alone', async () => {
   const { world, session, store } = visitor();
   const first = await world.connect({ inbox: INBOX });
-  session.keepDraft(NEW, 'My tent leaks');
-  visitor(store).session.keepDraft(NEW, '');
+  session.drafts.set(NEW, 'My tent leaks');
+  visitor(store).session.drafts.set(NEW, '');
   first.drop();
   await world.pass(60_000);
   await world.connect({ inbox: INBOX, conversations: [conv({ status: 'closed' })] });
-  expect(session.draft(NEW)).toBe('My tent leaks');
+  expect(session.drafts.get(NEW)).toBe('My tent leaks');
 });
 
 test('a line for a closed conversation goes into the one that is not', async () => {
@@ -362,11 +364,11 @@ test('a line for a closed conversation goes into the one that is not', async () 
 test('another tab starts the conversation in the middle of a word, which stays whole', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX });
-  session.keepDraft(NEW, 'My te');
+  session.drafts.set(NEW, 'My te');
   peer.say({ ev: 'started', conv: 'cnv_7', seq: 1, at: 1, body: { number: 7 } });
-  session.keepDraft('cnv_7', 'nt ');
+  session.drafts.set('cnv_7', 'nt ');
   peer.say({ ev: 'message', conv: 'cnv_7', seq: 2, at: 1, body: { from: { kind: 'customer' }, text: 'Hello' } });
-  expect(session.draft('cnv_7')).toBe('My tent ');
+  expect(session.drafts.get('cnv_7')).toBe('My tent ');
 });
 
 test('two tabs that have the same refused message send it to the open conversation under one key', async () => {
@@ -392,11 +394,11 @@ test('what was written behind a refused start stands in the form too, and begins
   const peer = await world.connect({ inbox: INBOX });
   session.begin({ name: 'Anna', email: 'x' }, 'Hello');
   session.send('are you there?', []);
-  session.keepDraft('new', 'I was');
+  session.drafts.set('new', 'I was');
   await settle();
   peer.refuse(peer.of('start')[0]!, 'email_invalid');
   await settle();
-  expect(session.draft('new')).toBe('Hello\nare you there?\nI was');
+  expect(session.drafts.get('new')).toBe('Hello\nare you there?\nI was');
   expect(session.outbox.items).toEqual([]);
   expect(peer.of('start')).toHaveLength(1);
 });
@@ -451,15 +453,15 @@ test('what the page knows of its visitor stands in the form; somebody else begin
   const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
   const before = peer.frames[0]!.body.secret;
   session.setUser({ id: 'u1', name: 'Anna', email: 'anna@example.org' });
-  expect(session.identity).toEqual({ name: 'Anna', email: 'anna@example.org' });
+  expect(session.customer.identity).toEqual({ name: 'Anna', email: 'anna@example.org' });
   session.setUser({ id: 'u1', name: '' });
-  expect(session.identity.name).toBe('Anna');
-  session.keepDraft('cnv_1', 'half a line');
+  expect(session.customer.identity.name).toBe('Anna');
+  session.drafts.set('cnv_1', 'half a line');
   session.send('on its way', []);
   expect(reloads).toBe(0);
   session.setUser({ id: 'u2', name: 'Bo' });
   expect(reloads).toBe(1);
-  expect(session.identity).toEqual({ name: 'Bo', email: '' });
+  expect(session.customer.identity).toEqual({ name: 'Bo', email: '' });
   expect(store.names('parley:inb_1:').sort()).toEqual(['parley:inb_1:secret', 'parley:inb_1:user', 'parley:inb_1:who']);
   expect(store.get('parley:inb_1:secret')).not.toBe(before);
   session.logout();
@@ -477,7 +479,7 @@ test('another tab that logs out takes this one along; its first secret does not'
     reload: () => reloads++,
     env: new World(),
   });
-  session.follow(window);
+  session.followOtherTabs(window);
   const told = (key: string, oldValue: string | null, newValue: string | null) =>
     window.dispatchEvent(new StorageEvent('storage', { key, oldValue, newValue }));
   told('parley:inb_1:secret', null, 'a');
@@ -491,7 +493,7 @@ test('another tab that logs out takes this one along; its first secret does not'
 test('what was read in another tab is read, whichever of the two hears of it first', async () => {
   const { world, session } = visitor();
   session.host.mode.open = false;
-  session.follow(window);
+  session.followOtherTabs(window);
   const peer = await world.connect({ inbox: INBOX });
   const says = (seq: number) =>
     peer.say({
@@ -541,7 +543,7 @@ test('the page hears where its visitor stands and whether the chat can be reache
   expect(of('availability_changed')).toEqual([{ available: true }, { available: false }]);
   await world.connect({ inbox: INBOX });
   expect(of('availability_changed').at(-1)).toEqual({ available: true });
-  expect(session.lostOnce).toBe(true);
+  expect(session.outages.occurred).toBe(true);
 });
 
 test('the page hears of a chat that ended while there was no connection', async () => {
@@ -570,7 +572,7 @@ test('a token of the page signs in, and the history of the visitor comes along',
     .frames[0]!.body;
   expect(hello).toMatchObject({ former: before, identity: tokenOf('u1') });
   expect(hello.secret).not.toBe(before);
-  expect([session.signedIn, session.access.authorization()]).toEqual([
+  expect([session.customer.signedIn, session.access.authorization()]).toEqual([
     true,
     `Visitor inb_1:ctc_1.${String(hello.secret)}`,
   ]);
@@ -590,7 +592,7 @@ test('a refused token changes nothing: the visitor goes on as before', async () 
   peer.refuse(peer.of('hello')[0]!, 'identity_invalid');
   await settle();
   const again = (await world.connect({ inbox: INBOX })).frames[0]!.body;
-  expect([again.secret, again.identity, session.signedIn]).toEqual([before, undefined, false]);
+  expect([again.secret, again.identity, session.customer.signedIn]).toEqual([before, undefined, false]);
 });
 
 test('who answers is known before the first message, by topic; a change is told to the page', async () => {
@@ -630,13 +632,13 @@ test('a form with a subject begins a ticket; the number is there when the server
   const peer = await world.connect({ inbox: { ...INBOX, mail: true } });
   session.begin({ name: '', email: 'anna@posteo.example' }, 'The poles are missing', { subject: 'Tent' });
   await settle();
-  expect([session.ticket, session.wait.title, peer.of('start')]).toEqual([true, 'Sending', []]);
+  expect([session.ticket, waitStatus(session).title, peer.of('start')]).toEqual([true, 'Sending', []]);
   const ticket = peer.of('ticket')[0]!;
   expect(ticket.body).toMatchObject({ email: 'anna@posteo.example', subject: 'Tent', text: 'The poles are missing' });
   peer.ok(ticket, { conv: 'cnv_9', number: 4823, seq: 2, at: 1 });
   await settle();
   expect(
-    [session.current, session.conv, session.ticket, session.wait.title],
+    [session.current, session.conv, session.ticket, waitStatus(session).title],
     'accepted, before its first event',
   ).toEqual(['cnv_9', null, true, 'Sending']);
   peer.say({
@@ -648,7 +650,7 @@ test('a form with a subject begins a ticket; the number is there when the server
     set: { kind: 'ticket', number: 4823, status: 'new' },
   });
   await settle();
-  expect(session.wait).toEqual({
+  expect(waitStatus(session)).toEqual({
     title: 'We have your message, number 4823',
     more: 'We answer by e-mail to anna@posteo.example, and here in the chat.',
   });
@@ -657,14 +659,14 @@ test('a form with a subject begins a ticket; the number is there when the server
 test('a waiting customer who leaves a message: what stands in the text field goes along', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv({ status: 'new' })] });
-  session.keepDraft('cnv_1', 'It is for the winter');
+  session.drafts.set('cnv_1', 'It is for the winter');
   const leaving = leaveMessage(session, 'anna@posteo.example');
   await settle();
   const asked = peer.of('ticket')[0]!;
   expect(asked.body).toEqual({ conv: 'cnv_1', email: 'anna@posteo.example', text: 'It is for the winter' });
   peer.ok(asked, { conv: 'cnv_1', number: 1, seq: 4, at: 1 });
   await leaving;
-  expect([session.draft('cnv_1'), session.current]).toEqual(['', 'cnv_1']);
+  expect([session.drafts.get('cnv_1'), session.current]).toEqual(['', 'cnv_1']);
 });
 
 test('a chat that ended while its customer asked for an answer by e-mail: the form has all of the text', async () => {
@@ -688,7 +690,7 @@ test('a chat that ended while its customer asked for an answer by e-mail: the fo
     error: { code: 'conversation_ended', message: 'This conversation has ended.', do: 'stop' },
   });
   await leaving;
-  expect([session.current, session.byMail, session.draft(NEW), session.identity.email]).toEqual([
+  expect([session.current, session.form.byMail, session.drafts.get(NEW), session.customer.identity.email]).toEqual([
     NEW,
     true,
     'Hello\nThe poles are missing',

@@ -6,6 +6,7 @@ import { inLine } from './format';
 import { authorName, t } from './i18n';
 import { lines } from './lines';
 import type { Session } from './session';
+import { announceWait, waitStatus } from './wait';
 
 /** The position in the queue is announced at most this often. */
 const SPOKEN_MS = 15_000;
@@ -34,6 +35,7 @@ export function Spoken({ session }: { session: Session }) {
     setSaid((all) => [...all.filter((a) => a.key > shown.current), { key: ++keys, text, event }]);
   });
   useEffect(() => session.on('say', say), [session, say]);
+  useEffect(() => announceWait(session, say), [session, say]);
   useEffect(
     () =>
       session.connection.on('event', (event) => {
@@ -47,7 +49,7 @@ export function Spoken({ session }: { session: Session }) {
   const stopped = session.state.kind === 'stopped';
   useEffect(() => void (stopped && setSaid([])), [stopped]);
   // What was said about the wait, such as that nobody is available, ends with that state.
-  const { title } = session.wait;
+  const { title } = waitStatus(session);
   useEffect(() => () => setSaid((all) => all.filter((a) => !a.text.startsWith(title))), [title]);
   const position = session.place?.shown ?? 0;
   // oxlint-disable-next-line react/exhaustive-deps -- a position that is not due yet is announced after a later render
@@ -87,7 +89,7 @@ function wordsOf(event: Event, session: Session): string | undefined {
       if (session.convs.some((c) => c.conv === event.conv && ended(c))) return;
       break;
     case 'kind_set':
-      return session.wait.title;
+      return waitStatus(session).title;
     case 'rated': // the rating has its own status
       return;
   }

@@ -3,7 +3,8 @@ import { check, cutoff, refresh } from '../kit/icons';
 import { Icon } from './icon';
 import { useClock } from './hooks';
 import { Notice } from './notice';
-import { OUTAGE_MS, type Session } from './session';
+import { OUTAGE_MS } from './outages';
+import type { Session } from './session';
 import { count, t, errorText } from './i18n';
 
 /** What stands below the head on every screen: problems with the connection, and the notice of the inbox. */
@@ -27,7 +28,8 @@ function why(error?: WireError): string {
  * countdown.
  */
 function State({ session }: { session: Session }) {
-  const { state, caughtUp } = session;
+  const { state } = session;
+  const { caughtUp } = session.outages;
   const away = state.kind === 'waiting' || state.kind === 'connecting';
   const now = useClock(250, away);
   if (away && (state.why || now - state.since >= OUTAGE_MS)) {

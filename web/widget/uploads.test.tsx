@@ -57,8 +57,8 @@ test('attached files stay in their tab and their conversation, until the visitor
   expect(await load(store, memory()).show('cnv_a')).toEqual([]);
   const reloaded = load(store, tab);
   expect([await reloaded.show('cnv_b'), await reloaded.show('cnv_a')]).toEqual([[], ['a.txt done']]);
-  reloaded.session.keepDraft('cnv_a', 'Here it is');
-  reloaded.session.keepDraft('cnv_b', 'And this');
+  reloaded.session.drafts.set('cnv_a', 'Here it is');
+  reloaded.session.drafts.set('cnv_b', 'And this');
   reloaded.session.logout();
   expect(tab.names('')).toEqual([]);
 });

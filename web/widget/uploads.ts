@@ -63,21 +63,21 @@ function hold(session: Session): void {
  */
 export function useUploads(session: Session) {
   const conv = session.current;
+  const entry = String(conv);
   // Each conversation has its own files: an upload that reports late changes those of its conversation.
   const latest = useMemo(
-    (): Tray => traysOf.get(session)?.get(conv) ?? { current: restored(session.files(conv)) },
+    (): Tray => traysOf.get(session)?.get(conv) ?? { current: restored(session.files.get(String(conv)) ?? '[]') },
     [session, conv],
   );
   const uploads = latest.current;
   const [, redraw] = useState(uploads);
   /** Stores the files for the next page of this tab. */
-  const keep = () =>
-    session.keepFiles(
-      conv,
-      JSON.stringify(
-        latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at })),
-      ),
-    );
+  const keep = () => {
+    const files = latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at }));
+    const json = JSON.stringify(files);
+    if (files.length === 0) session.files.remove(entry);
+    else if (json !== session.files.get(entry)) session.files.set(entry, json);
+  };
   const update = (change: (all: Upload[]) => Upload[]) => {
     let all = change(latest.current);
     const due = all.filter((u) => u.follows && u.state === 'done');

@@ -1,27 +1,26 @@
-import type { Availability, Event } from '@parley/client';
-import type { Estimate } from '../kit/waitrange';
+import type { Event } from '@parley/client';
+import { answerWords, opening, type TopicAvailability } from './availability';
 import { when } from './format';
 import { t } from './i18n';
+import type { Place } from './queuePlaces';
+import type { Session } from './session';
 
-export interface Place {
-  /** Position in the queue as displayed; it never increases while on screen. 0 means not known yet. */
-  shown: number;
-  /** True if a returning customer was placed ahead, which is why the displayed position does not change. */
-  overtaken: boolean;
-  /** Estimated wait; undefined if there is no estimate. */
-  wait?: Estimate;
-  /** The estimated wait has passed. */
-  late?: boolean;
-  /** No agent is serving the queue at the moment, so there is no position. */
-  unstaffed?: boolean;
-  /** A supervisor has closed the queue; the conversation still waits. */
-  closed?: boolean;
-  /** When a closed queue opens. */
-  opensAt?: number;
-  /** What a supervisor tells everybody who waits. */
-  say?: string;
-  /** Until this time the conversation is kept for its previous agent, who is on a break; there is no position. */
-  returnUntil?: number;
+/** Explains to the customer why the conversation on screen waits. */
+export function waitStatus(session: Session, place = session.place): { title: string; more?: string } {
+  if (!session.ticket) return waitWords(place, formerAgent(session.thread?.events ?? []));
+  const answer = answerWords(session.inbox?.mail, session.customer.identity.email);
+  return ticketWords(session.conv?.number, answer, session.availabilityFor());
+}
+
+/** Calls say when the server gives a new reason for the wait. The returned function ends this. */
+export function announceWait(session: Session, say: (text: string) => void): () => void {
+  return session.places.on('notice', ({ conv, before }) => {
+    if (conv !== session.current) return;
+    const old = waitStatus(session, before);
+    const { title, more } = waitStatus(session);
+    const fromSupervisor = session.place?.say;
+    if (title !== old.title || (fromSupervisor && more !== old.more)) say(fromSupervisor ? `${title}. ${more}` : title);
+  });
 }
 
 /**
@@ -45,38 +44,13 @@ export function waitWords(place: Place | null, agent?: string): { title: string;
   return { title: t('looking') };
 }
 
-/**
- * Returns where the answer to a message comes, which is the same before and after it is sent. mail: the inbox sends
- * e-mail.
- */
-export function answerWords(mail = false, email = ''): string {
-  if (!mail) return t('messageKept');
-  return email ? t('answerTo', { email }) : t('answerByMail');
-}
-
 /** Returns what has become of a ticket. n is its number, once it has one; answer is the result of answerWords. */
-export function ticketWords(n: number | undefined, answer: string, now: Now): { title: string; more: string } {
+function ticketWords(n: number | undefined, answer: string, now: TopicAvailability): { title: string; more: string } {
   return { title: n ? t('ticketKept', { n }) : t('sending'), more: `${answer} ${opening(now)}`.trim() };
 }
 
-type Now = Omit<Availability, 'topics'> | null;
-
-/**
- * Returns what a visitor should know before the first message; empty if somebody answers at once. mail: the inbox sends
- * e-mail.
- */
-export function availabilityWords(now: Now, mail: boolean): string {
-  if (now?.state === 'wait') return t('nobodyFree');
-  if (now?.state !== 'message') return '';
-  return [`${t('nobodyAvailable')}.`, opening(now), answerWords(now.ticket && mail)].filter(Boolean).join(' ');
-}
-
-function opening(now: Pick<Availability, 'opens_at'> | null): string {
-  return now?.opens_at ? t('nextOpening', { when: when(now.opens_at, Date.now()) }) : '';
-}
-
 /** Returns the name of the agent who had the conversation last, according to the events that are loaded. */
-export function formerAgent(events: readonly Event[]): string | undefined {
+function formerAgent(events: readonly Event[]): string | undefined {
   let wrote: string | undefined;
   for (let i = events.length - 1; i >= 0; i--) {
     const { ev, body } = events[i]!;

@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { estimate } from './amounts';
 import { inLine } from './format';
 import { number, t } from './i18n';
+import type { Place } from './queuePlaces';
 import type { Session } from './session';
-import type { Place } from './wait';
 
 /** Number of cells in the bar. */
 const CELLS = 5;
@@ -21,9 +21,9 @@ export function waitsForAgent({ conv, inbox, outbox, place, ticket }: Session): 
 
 /** Whether the waiting ticket on screen can become a chat. */
 export function offersChat(session: Session): boolean {
-  const { conv, ticket, noChat } = session;
+  const { conv, ticket, places } = session;
   const state = session.availabilityFor()?.state ?? 'message';
-  return conv !== null && ticket && state !== 'message' && !noChat.has(conv.conv);
+  return conv !== null && ticket && state !== 'message' && !places.noChat.has(conv.conv);
 }
 
 /**
