@@ -12,9 +12,7 @@ export const cdown = '<path d="M6.5 9.5 12 15l5.5-5.5"/>';
 export const chart = '<path d="M3.5 20h17M7 16.5v-5M12 16.5v-10M17 16.5v-7"/>';
 export const chat = '<path d="M4 5h16v11.5h-8.5L7 20.5v-4H4z"/>';
 export const check = '<path d="M5 12.5l4.5 4.5L19 7.5"/>';
-export const checks = '<path d="M2.5 12.5 7 17l8.5-9.5M12 15.5l1.7 1.5 7.8-9.5"/>';
 export const cleft = '<path d="M14.5 6.5 9 12l5.5 5.5"/>';
-export const clock = '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM12 7.5V12l3 2"/>';
 export const copy = '<path d="M9 9h11v11H9zM15 9V4H4v11h5"/>';
 export const cright = '<path d="M9.5 6.5 15 12l-5.5 5.5"/>';
 export const cutoff =
@@ -38,7 +36,6 @@ export const list = '<path d="M4 6.5h.01M4 12h.01M4 17.5h.01M8.5 6.5H20M8.5 12H2
 export const lock = '<path d="M6 11h12v9H6zM8.5 11V8a3.5 3.5 0 0 1 7 0v3"/>';
 export const logo =
   '<path d="M4 11.5C4 7.4 7.4 4.5 12 4.5s8 2.9 8 7-3.4 7-8 7c-.9 0-1.7-.1-2.5-.3L5 20l.9-3.6C4.7 15.1 4 13.4 4 11.5z" fill="currentColor" stroke="none"/><path d="M8.5 11.6h.01M12 11.6h.01M15.5 11.6h.01" stroke="var(--logo-dot,var(--surface))" stroke-width="2.4"/>';
-export const mail = '<path d="M3.5 6h17v12h-17zM4 7l8 6 8-6"/>';
 export const merge = '<path d="M4 6h3.5l5 6H20M4 18h3.5l5-6M17 9l3 3-3 3"/>';
 export const moon = '<path d="M19.5 14.5A8 8 0 0 1 9.5 4.5a8 8 0 1 0 10 10z"/>';
 export const note = '<path d="M5 4.5h14v10L14.5 19.5H5zM14.5 19.5v-5H19M8.5 9h7M8.5 12.5h4"/>';
@@ -70,11 +67,9 @@ export const table = '<path d="M4 5h16v14H4zM4 10h16M4 14.5h16M10 5v14"/>';
 export const tag = '<path d="M4 4.5h7.5L20 13l-7 7-8.5-8.5zM8 8.5h.01"/>';
 export const term = '<path d="M4 5h16v14H4zM7.5 9.5 10.5 12l-3 2.5M12.5 15H16"/>';
 export const trash = '<path d="M4.5 7h15M9.5 7V4h5v3M6.5 7l1 13h9l1-13M10.5 11v5M13.5 11v5"/>';
-export const up = '<path d="M12 19V5M6 11l6-6 6 6"/>';
 export const user =
   '<path d="M12 11.5a3.7 3.7 0 1 0 0-7.4 3.7 3.7 0 0 0 0 7.4zM5 20c.5-3.8 3.3-5.5 7-5.5s6.5 1.7 7 5.5"/>';
 export const userplus =
   '<path d="M10 11.5a3.7 3.7 0 1 0 0-7.4 3.7 3.7 0 0 0 0 7.4zM3.5 20c.5-3.8 3-5.5 6.5-5.5 1.3 0 2.5.2 3.5.7M18 14v6M15 17h6"/>';
 export const wall = '<path d="M3.5 5h17v11h-17zM9 20h6M12 16v4M7.5 12.5v-2M12 12.5v-5M16.5 12.5v-3.5"/>';
 export const warn = '<path d="M12 4 2.8 19.5h18.4zM12 10v4.5M12 17v.2"/>';
-export const x = '<path d="M6 6l12 12M18 6 6 18"/>';

@@ -1,9 +1,9 @@
 import type { SuggestOK } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { languageAttributes } from '../kit/document';
-import { useEffectEvent } from '../kit/useEffectEvent';
 import { articleText } from './articleTexts';
 import { DocumentView } from './documentView';
+import { useEffectEvent } from './hooks';
 import { t } from './i18n';
 import { suggestionLanguages } from './readerLanguages';
 import type { Session } from './session';

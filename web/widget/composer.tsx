@@ -1,10 +1,10 @@
 import { NEW } from '@parley/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
-import { clip, smile } from '../kit/conversationIcons';
-import { oct, refresh, up, x } from '../kit/icons';
-import { useEffectEvent } from '../kit/useEffectEvent';
+import { clip, smile, up, x } from '../kit/conversationIcons';
+import { oct, refresh } from '../kit/icons';
 import { bytes } from './amounts';
+import { useEffectEvent } from './hooks';
 import { autoDir, number, t } from './i18n';
 import { FileName } from './filename';
 import { Icon } from './icon';

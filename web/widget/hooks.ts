@@ -1,6 +1,9 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import type { Emitter } from '@parley/client';
 
+// Imported from here, the hook is part of the first script. Otherwise the form would need a request for it.
+export { useEffectEvent } from '../kit/useEffectEvent';
+
 /**
  * Renders again after each change of a session. It subscribes before the first paint, because a fast server may have
  * answered by then.

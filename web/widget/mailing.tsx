@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { check, clock, oct } from '../kit/icons';
-import { useEffectEvent } from '../kit/useEffectEvent';
+import { clock } from '../kit/conversationIcons';
+import { check, oct } from '../kit/icons';
 import { EmailForm, giveEmail, refusalOf } from './ask';
+import { useEffectEvent } from './hooks';
 import { t } from './i18n';
 import { Icon } from './icon';
 import type { Session } from './session';

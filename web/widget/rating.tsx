@@ -1,8 +1,8 @@
 import './rating.css';
 import { type Conv, Refusal, type Score } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { down, meh, reply, sad, smile } from '../kit/conversationIcons';
-import { check, mail as envelope, oct } from '../kit/icons';
+import { down, mail as envelope, meh, reply, sad, smile } from '../kit/conversationIcons';
+import { check, oct } from '../kit/icons';
 import { useCalm } from './hooks';
 import { Icon } from './icon';
 import type { Session } from './session';

@@ -1,8 +1,8 @@
 import { type FileRef, Refusal, upload } from '@parley/client';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { stillThere } from '../kit/files';
-import { useEffectEvent } from '../kit/useEffectEvent';
 import { bytes } from './amounts';
+import { useEffectEvent } from './hooks';
 import { errorText, t } from './i18n';
 import type { Session } from './session';
 
