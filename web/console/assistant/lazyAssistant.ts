@@ -1,4 +1,3 @@
-import { loadNamespace } from '../i18n';
 import { useLiveState } from '../session/context';
 import { allows } from '../session/role';
 import { lazyComponent } from '../ui/lazyComponent';
@@ -14,11 +13,6 @@ export const ComposerTools = lazyComponent(
   'assistant',
   () => import('./ComposerTools'),
   (m) => m.ComposerTools,
-);
-export const ToolCall = lazyComponent(
-  'assistant',
-  () => loadNamespace('lists', import('./ToolCall')),
-  (m) => m.ToolCall,
 );
 export const SummaryButton = lazyComponent(
   'assistant',
