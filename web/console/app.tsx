@@ -2,6 +2,7 @@ import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { Navigate, Route, Routes, useLocation, useNavigate } from 'react-router';
 import { changeLocale, loadNamespace, t } from './i18n';
 import { Work } from './lists/Work';
+import { acceptOfferById } from './offers/answerOffer';
 import { ROOT } from './root';
 import { LiveProvider } from './session/context';
 import { Live } from './session/live';
@@ -267,7 +268,7 @@ function Signed({
   useEffect(() => {
     if (pressed === null) return;
     void navigate(pathname, { replace: true });
-    live.take(pressed);
+    acceptOfferById(live, pressed);
   }, [live, navigate, pathname, pressed]);
 
   // A one-time link was opened in a browser that is already signed in.

@@ -74,7 +74,7 @@ function EarlierArguments({ conv, seq }: { conv: string; seq: number }) {
   const online = useLiveState((s) => s.net.kind === 'online');
   const [problem, setProblem] = useState('');
   useEffect(() => {
-    if (online) live.reach(conv, seq).catch((error: unknown) => setProblem(errorText(error)));
+    if (online) live.conversations.reach(conv, seq).catch((error: unknown) => setProblem(errorText(error)));
   }, [live, conv, seq, online]);
   return problem && <p className="t-bad">{problem}</p>;
 }

@@ -546,7 +546,7 @@ export function Past({ row: read, open }: { row: Row; open: (conv: string) => vo
   const goesOn = !ended(read);
   // The audit log would say that a supervisor who follows it has opened it.
   const follows = goesOn && live.session.agent.role === 'agent';
-  useEffect(() => (follows ? live.follow(read.conv) : undefined), [follows, live, read.conv]);
+  useEffect(() => (follows ? live.conversations.follow(read.conv) : undefined), [follows, live, read.conv]);
   useCurrentRow(goesOn && !follows ? read.conv : null);
   const wrote = useSubject(read);
   const about = row.subject || wrote;

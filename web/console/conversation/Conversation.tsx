@@ -44,7 +44,10 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
   const [over, setOver] = useState(0);
 
   // The server sends the events of conversations that are not the agent's own only while they are followed.
-  useEffect(() => (own || accepting ? undefined : live.follow(row.conv)), [own, accepting, live, row.conv]);
+  useEffect(
+    () => (own || accepting ? undefined : live.conversations.follow(row.conv)),
+    [own, accepting, live, row.conv],
+  );
 
   // A file that is dropped beside the conversation is attached too. The browser would open it.
   useEffect(() => {

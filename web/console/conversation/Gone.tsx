@@ -15,7 +15,7 @@ const swallow = (e: KeyboardEvent) =>
  * that were not sent.
  */
 export function Gone({ conv, number }: { conv: string; number: string }) {
-  const { drafts, onlyOffered, outbox } = useLive();
+  const { drafts, offers, outbox } = useLive();
   const erased = drafts.erased(conv);
   const [dropped, setDropped] = useState(false);
   const draft = dropped ? '' : drafts.get(conv, 'reply');
@@ -28,7 +28,7 @@ export function Gone({ conv, number }: { conv: string; number: string }) {
   return (
     <Empty icon={erased ? 'trash' : 'lock'} title={t(erased ? 'convWasErased' : 'convGone', { number })}>
       <span ref={reason} tabIndex={-1} style={{ outline: 'none' }} onKeyDown={swallow}>
-        {t(erased ? 'convWasErasedWhy' : onlyOffered.has(conv) ? 'convGoneOffer' : 'convGoneWhy')}
+        {t(erased ? 'convWasErasedWhy' : offers.unaccepted.has(conv) ? 'convGoneOffer' : 'convGoneWhy')}
       </span>
       {refused.map(({ key, text, files = [] }) => (
         <Unsent

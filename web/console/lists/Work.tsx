@@ -218,7 +218,7 @@ function useMissing(number: string | undefined, conv: string | undefined, here: 
     if (number === undefined || here || !online) return;
     // Right after signing in, the rows of the agent's own conversations are still arriving.
     const timer = setTimeout(() => {
-      const asked = conv === undefined ? live.find(Number(number)) : live.view(conv);
+      const asked = conv === undefined ? live.conversations.find(Number(number)) : live.view(conv);
       asked.then(
         (row) => row || set(true),
         () => set(true),

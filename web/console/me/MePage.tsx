@@ -181,7 +181,7 @@ function Alerts() {
   const [blocked, setBlocked] = useState(bell.blocked);
   const turn = (what: 'sound' | 'inFront' | 'desktop', kind: Kind) => (on: boolean) => {
     prefs.set({ [what]: { ...p[what], [kind]: on } } as Partial<Prefs>);
-    if (what === 'desktop' && p.push) live.push().catch(() => {}); // repeated at the next sign-in
+    if (what === 'desktop' && p.push) live.syncPush().catch(() => {}); // repeated at the next sign-in
   };
   const test = async () => {
     await bell.wake();
@@ -307,7 +307,7 @@ function WhileClosed() {
     setProblem('');
     live.prefs.set({ push: on });
     try {
-      await live.push();
+      await live.syncPush();
     } catch (error) {
       live.prefs.set({ push: false });
       setProblem(errorText(error));

@@ -8,7 +8,7 @@ import { useSubscription } from '../session/useSubscription';
 /** Loads the newest page, or the events after the loaded ones, such as a masking. Errors: Refusal. */
 async function catchUp(live: Live, conv: string): Promise<void> {
   const thread = live.thread(conv);
-  if (!thread.loaded) return live.older(conv);
+  if (!thread.loaded) return live.conversations.older(conv);
   const { events } = await live.command('history', { conv, after: thread.last });
   thread.add(...events);
   live.conversations.changed(conv);
@@ -39,7 +39,7 @@ export function useSource(conv: string) {
     more: loaded && more,
     unavailable: error?.code === 'not_found' || Boolean(row?.deleted_at),
     problem: problem ? errorText(problem) : '',
-    loadEarlier: () => void live.older(conv).catch(setFailure),
+    loadEarlier: () => void live.conversations.older(conv).catch(setFailure),
     retry: () => {
       setFailure(undefined);
       refresh();

@@ -5,8 +5,10 @@ import { t } from '../i18n';
 import { asked, mine, takesPart } from '../lists/groups';
 import { isMine } from '../session/causes';
 import { errorText } from '../session/errorText';
+import { conversationPath } from '../session/navigation';
 import type { Session } from '../session/session';
-import type { OfferAction, OfferCard } from './offerCards';
+import type { OfferCard } from './offerCards';
+import type { OfferTracker } from './offerTracker';
 
 /** How long an open conversation waits for the event of its assignment before its row is read. */
 const EVENT_MS = 300;
@@ -16,7 +18,7 @@ interface OfferContext extends TypeAheadContext {
   session: Session;
   now(): number;
   go(to: string, state?: object): void;
-  offers(action: OfferAction): void;
+  offers: OfferTracker;
   command(cmd: 'accept' | 'decline', body: { conv: string; offer: string; reason?: string }): Promise<unknown>;
   view(conv: string): Promise<Row | undefined>;
 }
@@ -24,7 +26,7 @@ interface OfferContext extends TypeAheadContext {
 /**
  * Accepts or declines an offer and shows the result on its card. An accepted conversation is opened at once, with its
  * reply field, unless the text of a form would be lost. The server gets a message after the acceptance, because both
- * are sent on one connection.
+ * are sent on one connection. Declining a colleague's transfer without a reason opens the dialog that asks for one.
  */
 export async function answerOffer(
   live: OfferContext,
@@ -32,15 +34,17 @@ export async function answerOffer(
   what: 'accept' | 'decline',
   reason?: string,
 ): Promise<void> {
-  if (live.store.state.offers.find((c) => c.offer === card.offer)?.state !== 'open') return;
   const { conv, offer } = card;
   const before = live.store.state.rows.get(conv);
   const question = before && asked(before, live.session.agent.id);
-  live.offers({ type: 'pressed', offer, what: what === 'accept' ? 'accepting' : 'declining' });
+  if (what === 'decline' && reason === undefined && question?.transfer && !question.unattended)
+    return live.store.set({ declining: { offer, by: question.by } });
+  if (live.store.state.offers.find((c) => c.offer === offer)?.state !== 'open') return;
+  live.offers.dispatch({ type: 'pressed', offer, what: what === 'accept' ? 'accepting' : 'declining' });
   // A reply or a note is kept as a draft. The text of a form would be lost with its page.
   const stays = writing() && !document.activeElement?.closest('.comp');
   const ahead = what === 'accept' && !stays ? typeAhead(live, conv) : undefined;
-  const open = (row: Row) => live.go(`/c/${row.number}?id=${conv}`, { compose: true });
+  const open = (row: Row) => live.go(conversationPath(row), { compose: true });
   const opened = what === 'accept' && !stays && before !== undefined;
   if (opened) {
     live.store.put('accepting', conv, true);
@@ -53,7 +57,7 @@ export async function answerOffer(
     live.store.put('accepting', conv, undefined);
     if (!opened) ahead?.fails();
     const refusal = error as Refusal;
-    live.offers({
+    live.offers.dispatch({
       type: 'refused',
       offer,
       words: errorText(error),
@@ -68,7 +72,7 @@ export async function answerOffer(
       });
     return;
   }
-  live.offers({ type: what === 'accept' ? 'mine' : 'declined', offer });
+  live.offers.dispatch({ type: what === 'accept' ? 'mine' : 'declined', offer });
   if (what === 'decline') return;
   // The answer may arrive before the event that changes the row.
   const self = live.session.agent.id;

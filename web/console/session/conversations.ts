@@ -1,7 +1,8 @@
 import { type Connection, type Event, type Lane, type Refusal, type Row, take, type Thread } from '@parley/client';
 import { unread } from '../conversation/unread';
-import { asked, owns, takesPart } from '../lists/groups';
+import { asked, mine, owns, takesPart } from '../lists/groups';
 import { AgentThread } from './agentThread';
+import type { Me } from './me';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
 
@@ -11,7 +12,7 @@ import type { Store } from './store';
  */
 export class Conversations {
   /** Called when the loaded messages of a conversation have changed. */
-  told: (conv: string) => void = () => {};
+  onChange: (conv: string) => void = () => {};
   #connection: Connection;
   #lane: Lane;
   #store: Store;
@@ -158,6 +159,20 @@ export class Conversations {
     this.count(row.conv);
   }
 
+  /** Fetches the rows that disagree with the agent's new state, after the pushes have had a moment to arrive. */
+  reconcile(me: Me, before: Me | null): void {
+    const fetchRow = (conv: string) => void this.view(conv).catch(() => {});
+    for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...(me.done ?? [])]) {
+      if (!this.#row(conv)) setTimeout(() => this.#row(conv) || fetchRow(conv), 250);
+    }
+    // The row of a conversation that the agent no longer has says what happened to it.
+    const work = new Set((me.work ?? []).map((w) => w.conv));
+    for (const { conv } of before?.work ?? []) {
+      const row = this.#row(conv);
+      if (row && !work.has(conv) && mine(row, this.#self)) setTimeout(() => fetchRow(conv), 500);
+    }
+  }
+
   /** This agent may no longer read it. A page that shows it then shows that it does not exist. */
   hide(conv: string): void {
     this.#connection.streams.forget(conv);
@@ -204,7 +219,7 @@ export class Conversations {
   changed(conv: string): void {
     this.#store.put('lines', conv, (this.#store.state.lines.get(conv) ?? 0) + 1);
     this.count(conv);
-    this.told(conv);
+    this.onChange(conv);
   }
 
   /** Counts the unread messages. */

@@ -106,7 +106,7 @@ test.each([
 test('what was said during a cut in a conversation of somebody else that is open here stands there afterwards', async () => {
   const others = { owner: { id: 'agt_2', name: 'Jonas' } };
   await world.connect();
-  live.follow('cnv_1');
+  live.conversations.follow('cnv_1');
   await answer('open', { row: row(2, others) });
   await answer('history', { events: [event(1), event(2)], more: false });
   world.peer.drop();
@@ -141,7 +141,7 @@ test('viewing is sent only after the server has answered open, also on a new con
   live.start();
   vi.stubGlobal('document', { visibilityState: 'visible', hasFocus: () => true, querySelector: () => null });
   live.store.set({ current: 'cnv_1' });
-  live.follow('cnv_1');
+  live.conversations.follow('cnv_1');
   for (const connection of ['first', 'second']) {
     const peer = await world.connect();
     vi.advanceTimersByTime(1_000);
@@ -157,7 +157,7 @@ test('viewing is sent only after the server has answered open, also on a new con
 
 test('what was read beside long ago is loaded anew when its customer is back', async () => {
   const peer = await world.connect();
-  void live.older('cnv_1');
+  void live.conversations.older('cnv_1');
   await settle();
   await answer('history', { events: [event(1), event(2)], more: false });
   peer.say({ ev: 'row', body: { row: row(6) } });

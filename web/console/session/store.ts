@@ -48,6 +48,9 @@ export interface Toast {
   cause?: Cause;
 }
 
+/** Shows a short message at the edge of the page. */
+export type ShowToast = (text: string, more?: Omit<Toast, 'id' | 'words'>) => void;
+
 /**
  * The state that the pages show. Parts are replaced and never changed in place, so that the results of selectors can be
  * compared.

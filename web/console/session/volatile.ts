@@ -38,6 +38,17 @@ export function volatile(
   return !typing && body.on === true && rest.length === before.length;
 }
 
+/** Removes the typing indicators, previews and viewers that were not renewed in time. */
+export function expireVolatile(store: Store, now: number): void {
+  for (const name of ['typing', 'peek'] as const) {
+    for (const [conv, { until }] of store.state[name]) if (until < now) store.put(name, conv, undefined);
+  }
+  for (const [conv, viewers] of store.state.viewers) {
+    const current = viewers.filter((v) => v.until >= now);
+    if (current.length < viewers.length) store.put('viewers', conv, current);
+  }
+}
+
 function others(
   store: Store,
   self: string,

@@ -41,13 +41,13 @@ export function Buckets({ groups, at, queue }: { groups: Group[]; at: Bucket; qu
         ]
       : filtered(groups, bucket.id, queue).flatMap((g) => g.rows.map((r) => r.conv));
   const here = convs(BUCKETS.find((b) => b.id === at)!);
-  useEffect(() => live.looked.look(at, here));
+  useEffect(() => live.seenBuckets.look(at, here));
   return (
     <nav className="buckets" aria-label={t('buckets')}>
       {BUCKETS.filter((b) => b.id !== 'done').map((b) => {
         const list = convs(b);
         const n = b.id === 'new' ? waitingIn(queues, queue) : full ? list.length : undefined;
-        const hot = b.id !== at && live.looked.fresh(b.id, list);
+        const hot = b.id !== at && live.seenBuckets.fresh(b.id, list);
         return (
           <Link
             key={b.id}

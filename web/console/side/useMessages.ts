@@ -34,11 +34,11 @@ export function useMessages(conv: string, needed: readonly number[], source?: Ro
   useEffect(() => {
     if (complete || !online) return;
     setProblem('');
-    live.reach(conv, first).catch((error: unknown) => setProblem(errorText(error)));
+    live.conversations.reach(conv, first).catch((error: unknown) => setProblem(errorText(error)));
   }, [live, conv, first, complete, online]);
   const loadEarlier = () => {
     setProblem('');
-    live.older(conv).catch((error: unknown) => setProblem(errorText(error)));
+    live.conversations.older(conv).catch((error: unknown) => setProblem(errorText(error)));
   };
   const list = useMemo(() => forwardable(events, source), [events, source]);
   return { list, complete, problem, loadEarlier: thread.more ? loadEarlier : undefined };

@@ -383,7 +383,7 @@ function useOwn(conv: string, list: 'outbox' | 'notes') {
  */
 function useDivider(conv: string, watch: boolean): number {
   const live = useLive();
-  const [divider, set] = useState(() => (watch ? Infinity : live.seen(conv) || Infinity));
+  const [divider, set] = useState(() => (watch ? Infinity : live.conversations.seen(conv) || Infinity));
   useEffect(() => {
     if (watch) return;
     const left = () => set(live.thread(conv).last);
@@ -429,7 +429,7 @@ function useHistory(conv: string, first: number, found: number | undefined) {
     if (!live.thread(conv).more) return;
     setProblem('');
     // A page that is on its way is not requested again, but its failure is shown.
-    live.older(conv).catch((error: unknown) => setProblem(errorText(error)));
+    live.conversations.older(conv).catch((error: unknown) => setProblem(errorText(error)));
   }, [conv, live]);
   useEffect(() => {
     if (online && live.thread(conv).events.length < FEW) load();
@@ -438,7 +438,7 @@ function useHistory(conv: string, first: number, found: number | undefined) {
   // first one.
   useEffect(() => {
     if (online && found !== undefined && !live.thread(conv).reaches(found))
-      live.reach(conv, found).catch((error: unknown) => setProblem(errorText(error)));
+      live.conversations.reach(conv, found).catch((error: unknown) => setProblem(errorText(error)));
   }, [online, found, first, conv, live]);
   return { problem, load, shift };
 }
