@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
 import { png } from './lib/picture.mjs';
+import { settled } from './lib/settled.mjs';
 
 let place;
 before(async () => {
@@ -127,7 +128,7 @@ for (const reducedMotion of ['reduce', 'no-preference']) {
     await page.locator('button.me').click();
     await page.getByRole('menuitem', { name: 'My settings' }).click();
     await page.getByRole('switch').first().click();
-    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    await settled(page);
     const moved = await page.evaluate(() => [...window.moved]);
     if (reducedMotion === 'reduce') assert.deepEqual(moved, []);
     else assert.ok(moved.length > 0, 'the same walk moves things for everybody else');

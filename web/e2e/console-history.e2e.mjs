@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { desk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
+import { settled } from './lib/settled.mjs';
 
 let place;
 before(async () => {
@@ -35,9 +36,9 @@ async function long(n, options) {
 }
 
 /** A line on the screen, the first whole one unless told which: how far below the upper edge it stands, in px. */
-const reading = (page, key) =>
-  page.evaluate(async (wanted) => {
-    for (let i = 0; i < 3; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
+async function reading(page, key) {
+  await settled(page);
+  return page.evaluate((wanted) => {
     const log = document.querySelector('.log');
     const { top } = log.getBoundingClientRect();
     const line = [...log.querySelectorAll('[data-line]')].find((m) =>
@@ -49,6 +50,7 @@ const reading = (page, key) =>
       height: log.scrollHeight,
     };
   }, key);
+}
 
 test('a reader at the very top keeps the place, page after page, up to the first line', async () => {
   // Pages come when the test lets them, so that the reader is at the top before each.

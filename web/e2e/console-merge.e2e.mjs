@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { centre } from './lib/centre.mjs';
+import { settled } from './lib/settled.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
 let place;
@@ -35,7 +36,7 @@ const shoot = async (name) => {
   ]) {
     await marta.page.setViewportSize({ width, height });
     await marta.page.emulateMedia({ colorScheme });
-    await marta.page.waitForTimeout(200);
+    await settled(marta.page);
     await marta.page.screenshot({ path: `${process.env.SHOTS}/${name}-${look}.png` });
   }
   await marta.page.setViewportSize({ width: 1280, height: 800 });

@@ -61,7 +61,7 @@ after(() => fixture?.close());
 async function compare(one, kind) {
   const wanted = requests((await simulated).filter(({ page }) => page === kind).map(({ frame }) => frame));
   const complete = () => wanted.every((request) => requests(one.line.said).includes(request));
-  await until(() => complete() && one.line.settled(), 'all requests').catch(() => {}); // the assertion shows what is missing
+  await until(() => complete() && one.line.answered(), 'all requests').catch(() => {}); // the assertion shows what is missing
   assert.deepEqual(requests(one.line.said), wanted);
   await one.leave();
 }

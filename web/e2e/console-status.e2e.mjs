@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { accessible } from './lib/axe.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
+import { settled } from './lib/settled.mjs';
 
 let place;
 before(async () => {
@@ -50,7 +51,7 @@ test('a parked conversation that a colleague assigns arrives with a notice, and 
     before: (s) => s.centre.agents.Marta.call('set_status', { conv: s.anna, status: 'on_hold' }),
   });
   const { page, line } = one;
-  await until(() => line.settled(), 'the first results');
+  await settled(page, line);
   await one.give(one.anna, 'Jonas');
   await page
     .getByText(/Ines assigned you/)

@@ -6,6 +6,7 @@ import { centre } from './lib/centre.mjs';
 import { identityToken } from './lib/identity.mjs';
 import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
+import { settled } from './lib/settled.mjs';
 
 const secret = randomBytes(32).toString('hex');
 let place;
@@ -59,6 +60,7 @@ test('ci: the conversation follows a signed-in customer from one browser to anot
   await agent.line('Now I write on my phone').waitFor();
   await agent.page.locator('.thead .sub', { hasText: 'Verified' }).waitFor();
   await agent.page.getByRole('link', { name: 'Customers' }).click();
+  await settled(agent.page);
   // The list of conversations has her name too, and stays until the next page is rendered.
   await agent.page.getByRole('region', { name: 'Customers' }).getByRole('link', { name: /Anna/ }).first().click();
   await agent.page.getByRole('region', { name: 'About the customer' }).getByText('u-1842').waitFor();

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
+import { settled } from './lib/settled.mjs';
 
 let place;
 before(async () => {
@@ -19,7 +20,7 @@ const STEP_MS = 4_000;
 async function pass({ page, line }, ms) {
   for (let passed = 0; passed < ms; passed += STEP_MS) {
     await page.clock.fastForward(STEP_MS);
-    await until(line.settled, 'the answers');
+    await until(line.answered, 'the answers');
   }
 }
 
@@ -33,7 +34,7 @@ const setVisibility = (page, value) =>
 async function openHidden(one, path, loaded) {
   await one.page.goto(one.url + path);
   await one.page.locator(loaded).first().waitFor();
-  await one.page.waitForLoadState('networkidle');
+  await settled(one.page, one.line);
   await setVisibility(one.page, 'hidden');
   await pass(one, 36_000);
 }
@@ -42,7 +43,7 @@ async function openHidden(one, path, loaded) {
 async function sentWhileIdle({ page, line, url }, path, loaded) {
   await page.goto(url + path);
   await page.locator(loaded).first().waitFor();
-  await page.waitForLoadState('networkidle');
+  await settled(page, line);
   await pass({ page, line }, 2 * STEP_MS);
   const from = line.said.length;
   await page.evaluate(() => {
@@ -94,9 +95,9 @@ test('ci: an open page gets a new label, time zone, canned response and view, al
   await page.keyboard.press('Escape');
 
   await one.box.pressSequentially('/warr');
-  await until(() => line.sent('answers').length > 0 && line.settled(), 'the responses');
+  await until(() => line.sent('answers').length > 0 && line.answered(), 'the responses');
   line.cut();
-  await until(() => line.sent('views').length === 2 && line.settled(), 'the renewal');
+  await until(() => line.sent('views').length === 2 && line.answered(), 'the renewal');
   await Lindiwe.call('put_answer', { short: 'warranty', text: 'It lasts two years.', scope: 'everyone' });
   await page.getByRole('option', { name: /two years/ }).waitFor();
   await Lindiwe.call('put_view', { name: 'Open ones', query: 'status=open', shared: true });
@@ -114,7 +115,7 @@ test('ci: a hidden tab follows only its conversations, and catches up when it is
   const from = line.said.length;
   line.cut();
   const renewed = () => line.said.slice(from).filter(({ cmd }) => cmd === 'subscribe' || cmd === 'watch');
-  await until(() => renewed().length > 0 && line.settled(), 'the new connection');
+  await until(() => renewed().length > 0 && line.answered(), 'the new connection');
   for (const { body } of renewed()) assert.ok(body.body?.parked || body.only_removals, JSON.stringify(body));
 
   await Lindiwe.call('put_view', { name: 'Open ones', query: 'status=open', shared: true });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { person } from './lib/browser.mjs';
 import { ask, linkOf, stranger } from './lib/rest.mjs';
 import { startDemo } from './lib/server.mjs';
+import { settled } from './lib/settled.mjs';
 import { textFaults } from './lib/textFaults.mjs';
 
 /** Width, height, and the browser's font size in pixels. */
@@ -98,7 +99,7 @@ async function signIn(browser, demo, url) {
       await devtools.send('Page.setFontSizes', { fontSizes: { standard: font } });
       // Lists measure their rows, and a phone loads scripts of its own.
       await page.waitForTimeout(400);
-      await page.evaluate(() => document.fonts.ready.then(() => new Promise(requestAnimationFrame)));
+      await settled(page);
     },
   };
 }

@@ -37,9 +37,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   await page.setViewportSize({ width: 1440, height: 1350 });
   await shot('overview');
   await page.emulateMedia({ colorScheme: 'dark' });
-  await page.waitForFunction(
-    () => document.documentElement.dataset.theme === 'dark' && document.getAnimations().length === 0,
-  );
+  await page.locator('html[data-theme=dark]').waitFor();
   await accessible(ines, 'the overview in the dark');
   await shot('overview-dark');
   await page.emulateMedia({ colorScheme: 'light' });

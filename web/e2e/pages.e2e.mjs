@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { accessibleInBothSchemes, narrow } from './lib/axe.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
-import { until } from './lib/listen.mjs';
+import { settled } from './lib/settled.mjs';
 
 let place;
 before(async () => {
@@ -61,27 +61,14 @@ async function examples(one) {
   };
 }
 
-/** Returns a function that shows a page without loading the console again, and waits for its code and its data. */
-function browse({ page, line }) {
-  const loading = new Set();
-  page.on('request', (request) => loading.add(request));
-  for (const end of ['requestfinished', 'requestfailed']) page.on(end, (request) => loading.delete(request));
-  const idle = async () => {
-    // React renders the next page over several frames, and shows the last one meanwhile.
-    await page.evaluate(
-      () => new Promise((done) => requestAnimationFrame(() => requestIdleCallback(() => done(), { timeout: 1000 }))),
-    );
-    return loading.size + line.unanswered.size + (await page.locator('.page-late').count()) === 0;
-  };
-  return async (address) => {
-    await page.evaluate((to) => {
-      history.pushState({}, '', to);
-      dispatchEvent(new PopStateEvent('popstate', { state: {} }));
-    }, address);
-    // Twice, because code that has arrived asks for its data.
-    await until(async () => (await idle()) && (await idle()), address);
-    await page.locator('.app').getByRole('heading', { level: 1 }).first().waitFor();
-  };
+/** Shows a page without loading the console again, and waits for its code and its data. */
+async function show({ page, line }, address) {
+  await page.evaluate((to) => {
+    history.pushState({}, '', to);
+    dispatchEvent(new PopStateEvent('popstate', { state: {} }));
+  }, address);
+  await settled(page, line);
+  await page.locator('.app').getByRole('heading', { level: 1 }).first().waitFor();
 }
 
 for (const [title, check] of [
@@ -91,14 +78,13 @@ for (const [title, check] of [
   test(title, async () => {
     const one = await place.open('/me', { self: 'Lindiwe' });
     const { page } = one;
-    const show = browse(one);
     const special = await examples(one);
     const addresses = new Set(routes().flatMap((path) => special[path] ?? path));
     assert.ok(addresses.has('/wall') && addresses.has('/settings/centre'), 'the routes were found in the source');
     for (const address of addresses) {
       assert.doesNotMatch(address, /:/, 'a route with a parameter needs an example');
       assert.equal((await fetch(one.url + address, { method: 'HEAD' })).status, 200, `the server has ${address}`);
-      await show(address);
+      await show(one, address);
       // An unknown address leads to the first page. A saved view leads to the list with its filters.
       const path = address.replace(/^\/views\/.*/, '/all').split('?')[0];
       const expected = path === '/mentions' ? '/home' : path;

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { accessibleInBothSchemes } from './lib/axe.mjs';
 import { desk } from './lib/consoleFixture.mjs';
 import { unfold } from './lib/folds.mjs';
+import { settled } from './lib/settled.mjs';
 
 let place;
 before(async () => (place = await desk()));
@@ -67,7 +68,8 @@ test('a city is offered as its time zone, and the way back leads to where the se
   const one = await open('/all');
   const { page, centre } = one;
   await page.getByRole('link', { name: 'Settings', exact: true }).click();
-  await page.waitForURL('**/settings/inboxes'); // the first page leads there once the settings are loaded
+  await settled(page, one.line);
+  await page.waitForURL('**/settings/inboxes'); // The first page leads there once the settings are loaded.
   await page.getByRole('link', { name: 'General' }).click();
   await page.getByRole('combobox', { name: 'Time zone' }).fill('London');
   await page.getByRole('button', { name: 'Use Europe/London' }).click();

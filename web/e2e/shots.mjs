@@ -13,6 +13,7 @@ import { aim, enter, talk as thread } from './lib/consoleFixture.mjs';
 import { PATIENCE_MS } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 import { png } from './lib/picture.mjs';
+import { settled } from './lib/settled.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const out = join(here, '..', '..', 'shots');
@@ -63,7 +64,7 @@ async function take({ name, reach, options, phone, looks }) {
     await reach(page, phone);
     for (const look of looks) {
       await page.emulateMedia({ colorScheme: look.endsWith('dark') ? 'dark' : 'light' });
-      await page.waitForTimeout(150);
+      await settled(page);
       await page.screenshot({ path: join(out, `${name}-${look}.png`) });
     }
   } finally {

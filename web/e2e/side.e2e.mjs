@@ -6,6 +6,7 @@ import { launch } from './lib/browser.mjs';
 import { peaceful } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
+import { settled } from './lib/settled.mjs';
 import { sideScene } from './lib/sideScene.mjs';
 
 let browser;
@@ -152,8 +153,9 @@ test('ci: an agent forwards from a merged ticket, and passes a late answer on to
   for (const part of ['Here is my receipt.', 'receipt.txt', btoa('Paid in full'), 'Marta'])
     assert.ok(question.includes(part), part);
   assert.doesNotMatch(question, /I forgot/);
-  // The timeline still moves when the hold and the delivery arrive, so a click could miss.
   await page.locator('.thead').getByText('On hold').waitFor();
+  await settled(page);
+  // The timeline moves again if the delivery arrives later, so a click could miss.
   await page.getByText('Included messages: 1').press('Enter');
   await page.locator('.side-quote').getByText('Here is my receipt.').waitFor();
 

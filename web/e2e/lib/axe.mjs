@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { settled } from './settled.mjs';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 /** The rules whose result depends on the colour scheme. */
@@ -32,13 +33,7 @@ async function partials(frame, context, options) {
 
 /** No violation on what is shown now. what: the state, for the message. runOnly: the rules, as axe names them. */
 export async function accessible({ page }, what, runOnly = { type: 'tag', values: TAGS }) {
-  // Half faded in, a text has half its contrast. What spins for ever is not waited for.
-  await page.evaluate(() => {
-    const passing = document
-      .getAnimations()
-      .filter((a) => a.effect?.getComputedTiming().endTime !== Infinity && a.playState === 'running');
-    return Promise.allSettled(passing.map((a) => a.finished)).then(() => undefined);
-  });
+  await settled(page); // A text that is half faded in has half its contrast.
   const options = { runOnly, resultTypes: ['violations'] };
   // Full screen on a phone the chat makes the page behind inert: its own landmarks are out of reach by intent.
   if (await page.evaluate(() => document.body.inert))

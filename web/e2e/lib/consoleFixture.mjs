@@ -48,7 +48,7 @@ export async function enter(
   const s = await scene(centres, { past, calm });
   const { centre } = s;
   const { page, context } = one;
-  const line = await wire(context, hold);
+  const line = await wire(one, hold);
   await before(s, line);
   const me = centre.agents[self];
   if (!signedOut)
@@ -106,7 +106,8 @@ export async function enter(
  * Stands between a browser's pages and their gateway. It makes up no event and no push, which a real one could overwrite.
  *
  * - `said` has what the pages sent, and `unanswered` the commands that wait for their answer, by id.
- * - `settled()` says whether the newest page has subscribed, and has all its answers and first results.
+ * - `answered()` says whether the newest page has subscribed, and has all its answers and first results.
+ * - `loading` has the HTTP requests of the first page that have not ended.
  * - `bytes` counts what the server has sent.
  * - `refuse` maps a command to an error, or to a function of its body that may return one. The server does not get the command.
  * - `amend` maps a command to a function that changes the server's answer, for what only a cluster of several nodes reports.
@@ -117,7 +118,7 @@ export async function enter(
  * hold: by command, what its frames wait for. For `sent`, `refuse`, `amend` and `hold`, a subscription also counts as the command that it
  * reads; its whole values are amended, and its patches are then left out.
  */
-async function wire(context, hold = {}) {
+async function wire({ page: first, context }, hold = {}) {
   let late;
   /** The commands and subscriptions of the newest socket that have no answer yet. */
   let newest;
@@ -127,6 +128,7 @@ async function wire(context, hold = {}) {
     refuse: new Map(),
     amend: new Map(),
     unanswered: new Map(),
+    loading: new Set(),
     down: false,
     delay: Number(process.env.DELAY_MS ?? 0),
     sockets: new Set(),
@@ -135,7 +137,7 @@ async function wire(context, hold = {}) {
         .flatMap(commandsOf)
         .filter((f) => f.cmd === cmd)
         .map((f) => f.body),
-    settled: () => newest?.subscribed.size > 0 && newest.awaited.size === 0,
+    answered: () => newest?.subscribed.size > 0 && newest.awaited.size === 0,
     lag() {
       late = [];
       return () => {
@@ -149,6 +151,8 @@ async function wire(context, hold = {}) {
       line.unanswered.clear();
     },
   };
+  first.on('request', (request) => line.loading.add(request));
+  for (const end of ['requestfinished', 'requestfailed']) first.on(end, (request) => line.loading.delete(request));
   await context.routeWebSocket(/\/ws\b/, (page) => {
     if (line.down) return void page.close({ code: 4408 });
     const server = page.connectToServer();

@@ -1,4 +1,5 @@
 import { accessible, narrow } from './axe.mjs';
+import { settled } from './settled.mjs';
 
 /** Checks the accessibility of a page and its width on a phone. With SHOTS, it saves pictures in light, dark and phone width. */
 export async function look(one, name) {
@@ -16,7 +17,7 @@ export async function look(one, name) {
   await shot('dark');
   await scheme('light');
   await page.setViewportSize({ width: 360, height: 860 });
-  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await settled(page);
   await narrow(one, name);
   await shot('phone');
   await page.setViewportSize(size);
