@@ -72,7 +72,7 @@ repair: ## nodes of real processes lost, replaced, recovered and upgraded, three
 	PARLEY_PROOFS=1 go test ./cmd/parley -run '^Test(Repair|Upgrade)$$' -count=1 -v
 
 privacy: ## a million frames of customers, searched for private data
-	go test ./gateway -run '^TestNothingPrivateReachesCustomers$$' -count=1 -v -timeout 2h -privacy.frames=1000000
+	go test ./node/internal/apitest -run '^TestNothingPrivateReachesCustomers$$' -count=1 -v -timeout 2h -privacy.frames=1000000
 
 release: ## programs, Debian packages, an image for containers, the npm package and checksums into release/
 	tools/release.sh

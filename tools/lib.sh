@@ -68,10 +68,12 @@ browser_part() {
   fi
 }
 
+api_tests=node/internal/apitest
+
 # go_packages PATTERN [EXCEPT] prints the packages with tests whose folder begins with the first regular expression, and not
 # with the second. The slow ones come first, so that no core is idle at the end.
 go_packages() {
-  go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./cmd/parley ./gateway ./cluster/... ./... |
+  go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./cmd/parley ./$api_tests ./cluster/... ./... |
     grep -E "^parley/($1)" | grep -vE "^parley/(${2:-\$})"
 }
 
@@ -89,7 +91,7 @@ go_test() {
 
 # The packages whose tests start nodes as processes, and those that .ci/run tests under the race detector.
 with_processes='cmd/parley$|cmd/parley/internal/chatfaults|cluster/internal/faults'
-race_in_ci='actors|cluster|gateway|node$'
+race_in_ci="actors|cluster|gateway|node\$|$api_tests"
 
 # go_race FLAGS... is go_test under the race detector. A race ends the process, so that a test notices it in a node too.
 #

@@ -29,11 +29,11 @@ run_part() {
   local searches='actors/internal/loadtest|engine|cmd/parley/internal/centrefile|service'
   local simulated='integration/(bot|mail/intake|messaging|webhook|whatsapp)|service'
   case $1 in
-    packages) go_packages . "cluster|$with_processes|$neighbours|$searches|gateway$" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    packages) go_packages . "cluster|$with_processes|$neighbours|$searches|$api_tests" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     cluster) go_packages cluster | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     neighbours) go_packages "$neighbours" | PARLEY_PROOFS=1 go_test -timeout 30m "${flags[@]}" ;;
-    program) with_idle_time program-nodes gateway ;;
-    gateway) go_packages 'gateway$' | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    program) with_idle_time program-nodes api ;;
+    api) go_packages "$api_tests" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     program-nodes) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
     chats) with_idle_time chats-nodes searches ;;
     searches) go_packages "$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;

@@ -9,8 +9,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func TestAPausedCentreSendsNoInvitation(t *testing.T) {

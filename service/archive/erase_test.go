@@ -24,9 +24,9 @@ import (
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/cpushare"
+	. "parley/node/nodetest"
 	"parley/privacy"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func contactRef(n byte) id.Ref { return id.Ref{Kind: id.Contact, ID: id.ID{1: 9, 15: n}} }

@@ -12,9 +12,9 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/index"
+	. "parley/node/nodetest"
 	"parley/privacy"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func TestTheRetentionOfASourceBeginsWithTheEndOfItsTarget(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func writeArticle(r *Centre, a protocol.Article) string {

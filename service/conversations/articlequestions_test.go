@@ -15,8 +15,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 var (

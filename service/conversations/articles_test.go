@@ -10,8 +10,8 @@ import (
 	"parley/engine/msg/que"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A customer who has read articles is served before those who came meanwhile, but has waited only since asking for a person (F11). Nobody

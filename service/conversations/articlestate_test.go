@@ -5,8 +5,8 @@ import (
 
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A node of cluster version 4 would publish every article.

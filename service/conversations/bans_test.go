@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func TestBansThatAreRefused(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func TestChoicesOutOfBoundsAreRefused(t *testing.T) {

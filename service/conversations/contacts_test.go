@@ -13,9 +13,9 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
 	"parley/service/backend"
-	. "parley/service/internal/servicetest"
 )
 
 // many is a backend with a list of 10,000 conversations, each of another customer, the newest first.

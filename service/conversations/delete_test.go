@@ -12,8 +12,8 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A deleted conversation is in no list but that of the deleted ones, where supervisors see it. For its customer and for

@@ -8,8 +8,8 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A command that expects an owner leaves a conversation alone that another agent has taken.

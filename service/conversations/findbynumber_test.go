@@ -5,7 +5,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // Agents can find a conversation by its number. Customers cannot, and an unknown number returns not_found.

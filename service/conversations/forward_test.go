@@ -14,8 +14,8 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 const carrier = "desk@carrier.example"

@@ -13,8 +13,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A value that is not allowed is refused, and the message contains the field.

@@ -10,8 +10,8 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // putAttribute creates or changes an attribute, by default of conversations.

@@ -6,8 +6,8 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func TestInheritedAttributesAreErasedWithTheirSource(t *testing.T) {

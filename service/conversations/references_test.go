@@ -8,7 +8,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // mergeIntoStranger merges Cy's ticket, in which Ana has asked the carrier, into a ticket of Di.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // Supervisors share views. Everybody has the shared ones and their own, and columns of their own.

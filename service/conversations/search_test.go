@@ -15,8 +15,8 @@ import (
 	"parley/gateway/files"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // indexed is how long the search index may take for what was written.

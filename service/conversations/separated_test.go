@@ -9,7 +9,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // mistake is a merge of Anna's record into Ben's, which takes her address and her plan.

@@ -8,8 +8,8 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A customer leaves a ticket beside an open chat, and turns a waiting chat into one. Both keep their numbers (F33, F35).

@@ -6,8 +6,8 @@ import (
 
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A bubble begins on a Saturday at midnight.

@@ -14,14 +14,14 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/gateway/protocol"
-	"parley/service/internal/servicetest"
+	"parley/node/nodetest"
 )
 
 func TestWhoSeesOutgoingDelays(t *testing.T) {
-	servicetest.RunDemo(t, func(t *testing.T, c *servicetest.Centre) {
+	nodetest.RunDemo(t, func(t *testing.T, c *nodetest.Centre) {
 		supervisor, admin, inbox := c.Agent(2), c.Agent(3), id.Format(id.Inbox, demo.OpenInbox)
 		create := func(kind id.Kind, command string, body any) id.Ref {
-			made, err := id.Parse(kind, servicetest.Do[protocol.Credentials](admin, command, body).ID)
+			made, err := id.Parse(kind, nodetest.Do[protocol.Credentials](admin, command, body).ID)
 			c.NoError(err)
 			return id.Ref{Kind: kind, ID: made}
 		}
@@ -43,10 +43,10 @@ func TestWhoSeesOutgoingDelays(t *testing.T) {
 			waits("mail", id.Ref{Kind: id.Mail, ID: demo.ShopInbox}, 4),
 		}
 		c.Services.Integrations.Unsent = func(context.Context) []actors.Unsent { return unsent }
-		check := func(who string, as *servicetest.Client, want string) {
+		check := func(who string, as *nodetest.Client, want string) {
 			t.Helper()
 			got := ""
-			for _, d := range servicetest.Do[protocol.OutgoingDelaysOK](as, "outgoing_delays", protocol.Empty{}).Delays {
+			for _, d := range nodetest.Do[protocol.OutgoingDelaysOK](as, "outgoing_delays", protocol.Empty{}).Delays {
 				name := d.Kind
 				if d.Webhook != nil {
 					name = d.Webhook.Name

@@ -22,8 +22,8 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service/backend"
-	. "parley/service/internal/servicetest"
 )
 
 // streamReader is a program that reads the event stream.

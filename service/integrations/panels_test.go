@@ -16,7 +16,7 @@ import (
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // shopPanel is a company's system that checks signatures and keeps the requests.

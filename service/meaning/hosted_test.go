@@ -11,7 +11,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/openai/openaitest"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // Users of OpenAI's embeddings have measured 350 ms.

@@ -18,9 +18,9 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/openai/openaitest"
+	. "parley/node/nodetest"
 	"parley/service"
 	"parley/service/backend"
-	. "parley/service/internal/servicetest"
 )
 
 // These questions share no word with an article.

@@ -10,7 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/que"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 	"parley/service/reports"
 )
 

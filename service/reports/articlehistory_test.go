@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 type articleBody = map[string]any

@@ -8,8 +8,8 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func putAttribute(r *Centre, a protocol.Attribute) {

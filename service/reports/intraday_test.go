@@ -13,7 +13,7 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func TestIntradayComparesADayWithTheForecastBeforeIt(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // A customer has a ticket and a chat. Reports and lists follow the merge of the chat and its undoing.

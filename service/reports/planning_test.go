@@ -12,7 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func change(cmd string, body any) protocol.ConfigChange {

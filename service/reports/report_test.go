@@ -17,8 +17,8 @@ import (
 	"parley/engine/report"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func TestReportRefusesWhatMakesNoSense(t *testing.T) {

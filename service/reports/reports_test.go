@@ -13,9 +13,9 @@ import (
 	"parley/engine/report"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
 	"parley/service/backend"
-	. "parley/service/internal/servicetest"
 )
 
 func TestSeveralReportsArePagedTogether(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func TestWhatIfMakesConcurrentChatsLonger(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 var billingQueue = id.ID{0: 1, 15: 77}

@@ -8,8 +8,8 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // Supervisors see what agents did, from the beginning of the time that they ask for, and administrators who set it.

@@ -21,7 +21,7 @@ import (
 	"parley/engine/org"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // settingsClient changes and reads objects of the configuration with plain JSON and without types of this

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 // hire adds agents with the names "Temp 000" and so on. Those with an even number serve the queue.

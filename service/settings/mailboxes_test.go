@@ -12,7 +12,7 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/mbx"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {

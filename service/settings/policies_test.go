@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // targetsMet returns the figure of a target as "met/measured".

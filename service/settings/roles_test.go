@@ -7,7 +7,7 @@ import (
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 func roleTemplates(admin *Client) []protocol.RoleConfig {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 // putRule saves a rule that is named after its trigger.

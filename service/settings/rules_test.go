@@ -10,7 +10,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
-	. "parley/service/internal/servicetest"
+	. "parley/node/nodetest"
 )
 
 type conditions = []protocol.Condition

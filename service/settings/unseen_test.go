@@ -8,8 +8,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/node/nodetest"
 	"parley/service"
-	. "parley/service/internal/servicetest"
 )
 
 func TestAdministratorsLearnOfOpenWorkThatNobodySees(t *testing.T) {
