@@ -47,7 +47,7 @@ func (g *Gateway) pages(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	h.Set("Content-Security-Policy", policy(r.Host, ancestors, session.Origins(g.options.OtherGateways())))
-	g.ui.ServeHTTP(w, r)
+	g.options.UI.ServeHTTP(w, r)
 }
 
 // policy is the Content-Security-Policy of a page: everything from here, nothing else. Styles are written by the pages'
@@ -89,7 +89,7 @@ func (g *Gateway) inboxOf(r *http.Request) *centre.Inbox {
 	if err != nil {
 		return nil
 	}
-	return g.options.Backend.Config().Inbox(i)
+	return g.services.Backend.Config().Inbox(i)
 }
 
 // ancestors are the sites that may show the widget of the inbox named in the address; an inbox without a list of sites

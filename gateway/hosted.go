@@ -37,7 +37,7 @@ var glyphs = map[string]string{
 // script, so it also works in a page that forbids them.
 func (g *Gateway) icon(w http.ResponseWriter, r *http.Request, key string) {
 	i, err := id.Parse(id.Inbox, key)
-	b := g.options.Backend.Config().Inbox(i)
+	b := g.services.Backend.Config().Inbox(i)
 	if err != nil || b == nil {
 		http.NotFound(w, r)
 		return
@@ -47,5 +47,5 @@ func (g *Gateway) icon(w http.ResponseWriter, r *http.Request, key string) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Cross-Origin-Resource-Policy", "cross-origin")
 	_, _ = fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path fill="%s" fill-rule="evenodd" d="%s"/></svg>`,
-		cmp.Or(b.Brand, "#0b6c80"), glyphs[g.hub.Availability(r.Context(), i).State])
+		cmp.Or(b.Brand, "#0b6c80"), glyphs[g.options.Hub.Availability(r.Context(), i).State])
 }

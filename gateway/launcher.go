@@ -44,7 +44,7 @@ func (g *Gateway) placed(w http.ResponseWriter, r *http.Request) bool {
 	w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-cache")
 	_, _ = fmt.Fprintf(w, "import keep from './widget-page.js?key=%s&%s'\nexport default (attach, show) => keep(%s, show, '%s')\n",
-		id.Format(id.Inbox, inbox), bare, attach, g.hub.Availability(r.Context(), inbox).State)
+		id.Format(id.Inbox, inbox), bare, attach, g.options.Hub.Availability(r.Context(), inbox).State)
 	return true
 }
 

@@ -34,7 +34,7 @@ type proactiveMessage struct {
 // request.
 func (g *Gateway) proactive(w http.ResponseWriter, r *http.Request) {
 	scriptHeaders(w, "public, max-age=60")
-	c, b := g.options.Backend.Config(), g.inboxOf(r)
+	c, b := g.services.Backend.Config(), g.inboxOf(r)
 	if b == nil {
 		_, _ = io.WriteString(w, "console.warn('parley: no such inbox')\n")
 		return
@@ -55,8 +55,8 @@ func (g *Gateway) proactiveVisit(w http.ResponseWriter, r *http.Request) {
 	scriptHeaders(w, "no-store")
 	all, query := []proactiveMessage{}, r.URL.Query()
 	if b := g.inboxOf(r); b != nil && g.shownOn(r, r.Header.Get("Origin")) {
-		for _, m := range g.service.Settings.ProactiveMessages(b, query.Get("page"), query.Get("language")) {
-			all = append(all, proactiveMessage{id.Format(id.Rule, m.Rule.ID), m.Text, authorName(g.options.Backend.Config(), b, m.Author), m.Rule.AfterMs})
+		for _, m := range g.services.Settings.ProactiveMessages(b, query.Get("page"), query.Get("language")) {
+			all = append(all, proactiveMessage{id.Format(id.Rule, m.Rule.ID), m.Text, authorName(g.services.Backend.Config(), b, m.Author), m.Rule.AfterMs})
 		}
 	}
 	writeScript(w, "export default %s\n", all)
@@ -67,7 +67,7 @@ func (g *Gateway) proactiveShown(w http.ResponseWriter, r *http.Request) {
 	scriptHeaders(w, "no-store")
 	rule, err := id.Parse(id.Rule, r.URL.Query().Get("rule"))
 	if b := g.inboxOf(r); b != nil && err == nil && g.shownOn(r, r.Header.Get("Origin")) {
-		g.service.Settings.CountImpression(b, rule)
+		g.services.Settings.CountImpression(b, rule)
 	}
 }
 

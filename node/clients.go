@@ -42,7 +42,7 @@ func (n *Node) shareClients() {
 
 // moveClients makes one plan and executes it.
 func (n *Node) moveClients(ctx context.Context, planner *clientshare.Planner) {
-	if n.gateway.Connections() < clientshare.MinClients {
+	if n.app.Gateway.Connections() < clientshare.MinClients {
 		planner.Hold()
 		return
 	}
@@ -52,14 +52,14 @@ func (n *Node) moveClients(ctx context.Context, planner *clientshare.Planner) {
 		return
 	}
 	if targets := planner.Plan(n.opts.Now(), n.clientLoad(), others); len(targets) > 0 {
-		planner.Moved(n.gateway.Move(ctx, targets))
+		planner.Moved(n.app.Gateway.Move(ctx, targets))
 	}
 }
 
 func (n *Node) clientLoad() clientshare.Load {
 	self := n.peers.members.Load().Self()
 	load := clientshare.Load{
-		Run: self.Run, URL: self.Client, Clients: n.gateway.Connections(), Overloaded: n.admission.Overloaded(),
+		Run: self.Run, URL: self.Client, Clients: n.app.Gateway.Connections(), Overloaded: n.admission.Overloaded(),
 	}
 	bypassesProxy := n.conf.Proxies != "" && n.conf.PublicURL == "" // URL is then the node's own address
 	if n.conf.Peers.RebalanceClients && !bypassesProxy {

@@ -22,11 +22,11 @@ import (
 
 	"parley/demo"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 	"parley/node"
+	"parley/node/app"
 	"parley/node/config"
 )
 
@@ -111,7 +111,7 @@ func startCentre(t *testing.T) (customer, agent *client) {
 	conf.Data, conf.Limits.DiskReserve = t.TempDir(), 0
 	n, err := node.Start(t.Context(), node.Options{
 		Config: conf, Clients: listener, Now: time.Now, Rand: rand.Reader, FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
-		Gateway: func(o *gateway.Options) { o.Limits.Messages, o.Limits.Commands, o.Limits.Dead = 1000, 1000, time.Hour },
+		App: func(o *app.Options) { o.Limits.Messages, o.Limits.Commands, o.Limits.Dead = 1000, 1000, time.Hour },
 	})
 	must(err)
 	t.Cleanup(func() { must(n.Stop()) })

@@ -58,9 +58,9 @@ func (n *Node) changeDrain(change func(*drainState)) error {
 	refusal := d.refusal(name)
 	n.checks.Drain(refusal)
 	if refusal == "" {
-		n.gateway.Resume()
+		n.app.Gateway.Resume()
 	} else if before == "" {
-		n.gateway.Drain()
+		n.app.Gateway.Drain()
 	}
 	state := member.Serving
 	switch {

@@ -50,7 +50,7 @@ func (n *Node) load() *rebalancer.Load {
 	if !n.peers.watched.Load() {
 		return nil
 	}
-	load := &rebalancer.Load{Clients: n.gateway.Connections(), CPU: n.peers.health.Usage(), Memory: memoryInUse()}
+	load := &rebalancer.Load{Clients: n.app.Gateway.Connections(), CPU: n.peers.health.Usage(), Memory: memoryInUse()}
 	for _, count := range n.actors.Entities() {
 		load.Actors += count
 	}

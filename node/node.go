@@ -21,19 +21,10 @@ import (
 	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
-	"parley/gateway"
-	"parley/gateway/protocol"
-	"parley/gateway/webpush"
-	"parley/integration/bot"
-	"parley/integration/mail"
-	"parley/integration/mail/send"
-	"parley/integration/messaging"
-	"parley/integration/webhook"
-	"parley/integration/whatsapp"
 	"parley/internal/cpushare"
 	"parley/internal/outgoing"
-	"parley/internal/zone"
 	"parley/node/admin"
+	"parley/node/app"
 	"parley/node/config"
 	"parley/node/core"
 	"parley/node/keystore"
@@ -54,17 +45,12 @@ type Node struct {
 	queries  *cpushare.Scheduler
 	actors   *actornode.Node
 	peers    *peers // nil: this node is alone
-	gateway  *gateway.Gateway
+	senders  *app.Senders
+	app      *app.App
 	admin    *admin.Server
-	sender   *send.Sender
 	outgoing *outgoing.Client
-	hooks    *webhook.Sender
 
 	admission  *admission.Controller
-	assistants bot.Assistants
-
-	replies    *messaging.Sender
-	whatsapp   *whatsapp.Channel
 	checks     ops.Checks
 	probes     *ops.Probes
 	server     *http.Server
@@ -165,16 +151,7 @@ func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) 
 	if err := n.startCore(ctx, registry, m); err != nil {
 		return err
 	}
-	n.gateway = gateway.New(changed(gateway.Options{
-		NextChange: n.core.Feed.NextChange, Epoch: n.core.Origin, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
-		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
-		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), NoPublicURL: n.conf.PublicURL == "",
-		Push:     gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices), Client: webpush.NewClient(o.Network)},
-		WhatsApp: n.whatsapp, Traces: o.Traces, NodeName: n.nodeName, Unsent: n.unsent,
-		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
-	}, o.Gateway))
-	n.assistants.Start(n.gateway.Service().Integrations)
-	n.checks.Note("embeddings", n.gateway.Service().Meaning.Warning)
+	n.startApp(registry, proxies)
 	n.registerBackupMetrics(registry)
 	n.starting("it prepares to serve clients")
 	if n.peers != nil {
@@ -201,14 +178,7 @@ func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) 
 	if err := n.startTables(); err != nil {
 		return errors.Join(err, n.Stop())
 	}
-	mux := http.NewServeMux()
-	mux.Handle("/", n.gateway)
-	mux.Handle("POST /mail/{inbox}", n.gateway.Recovering(n.startMail(registry)))
-	mux.Handle(protocol.WhatsAppCallback, n.gateway.Recovering(n.whatsapp.Webhook(n.gateway.Service().Integrations)))
-	var handler http.Handler = mux
-	if o.Middleware != nil {
-		handler = o.Middleware(mux)
-	}
+	handler := n.clientHandler(registry)
 	n.starting("")
 	n.probes.Started(handler)
 	n.shareClients()
@@ -224,7 +194,7 @@ func (n *Node) serveClients() {
 		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
 	}
 	// The gateway does not exist yet, but only work that it has refused makes the node overloaded.
-	shed := func(request []byte) ([]byte, func(net.Conn)) { return n.gateway.Shed(request) }
+	shed := func(request []byte) ([]byte, func(net.Conn)) { return n.app.Gateway.Shed(request) }
 	go func() {
 		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission, shed)); !errors.Is(err, http.ErrServerClosed) {
 			n.log.Error("the server for clients has stopped", "err", err)
@@ -283,12 +253,9 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 // openCore creates actors, replicas and indexes on a store. The indexes are stored beside the log that they are derived from.
 func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (err error) {
 	o := &n.opts
-	n.sender = send.New(changed(send.Options{TLS: o.Network.TLS, Proxy: o.Network.Proxy, Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
-	n.hooks = webhook.New(webhook.Options{Client: n.outgoing, Now: o.Now, Logger: n.log, Registerer: registry, AskOthers: n.askAttempts})
-	n.whatsapp = whatsapp.New(whatsapp.Options{Client: n.outgoing, FileBytes: int64(n.conf.Limits.Upload), Paused: n.Paused, Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry})
-	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds(), Registerer: registry}
+	n.senders = n.newSenders(registry)
 	a := actornode.Options{
-		Handlers: n.handlers(),
+		Handlers: n.senders.Handlers(),
 		QueryCPU: n.queries, EntityBytes: int64(o.memoryShare(4, actornode.DefaultEntityBytes)),
 		Types: o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
 		Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry,
@@ -321,10 +288,8 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	if err != nil {
 		return err
 	}
-	n.actors, n.sender.Backend = n.core.Actors, n.core.Actors
-	n.hooks.Backend = n.core.Actors
-	n.replies.Backend = n.core.Actors
-	n.whatsapp.Backend = n.core.Actors
+	n.actors = n.core.Actors
+	n.senders.SetBackend(n.actors)
 	n.purges.Log = n.replicas
 	return nil
 }
@@ -380,7 +345,7 @@ func (n *Node) startAdmin(registry *ops.Registry) {
 	n.registries = []*ops.Registry{registry, onScrape}
 	n.opsServer.Metrics, n.opsServer.More = prometheus.Gatherers{registry, onScrape}, n.admin.Pages()
 	for pattern, page := range n.opsServer.More {
-		n.opsServer.More[pattern] = n.gateway.Recovering(page).ServeHTTP
+		n.opsServer.More[pattern] = n.app.Gateway.Recovering(page).ServeHTTP
 	}
 	close(n.opsServer.Started)
 }
@@ -452,7 +417,7 @@ func (n *Node) Stop() error {
 		n.handOver(ctx)
 	}
 	n.stopMail()
-	n.gateway.Close(ctx)
+	n.app.Close(ctx)
 	err := n.server.Shutdown(ctx)
 	if err != nil {
 		err = n.server.Close()

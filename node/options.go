@@ -12,9 +12,9 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/entities"
 	"parley/engine/entity"
-	"parley/gateway"
 	"parley/integration/mail/send"
 	"parley/internal/outgoing"
+	"parley/node/app"
 	"parley/node/config"
 	"parley/service/tracing"
 )
@@ -63,7 +63,7 @@ type Options struct {
 	// Tests may change the options of these parts before they are used; nil: no change. The TLS configuration of the sender is also used for reading
 	// mailboxes.
 	Journal func(*journal.Options)
-	Gateway func(*gateway.Options)
+	App     func(*app.Options)
 	Mail    func(*send.Options)
 }
 
@@ -103,9 +103,9 @@ func reserve(bytes int64) int64 {
 	return bytes
 }
 
-// limits returns the gateway's limits from the configuration.
-func limits(c config.Config) gateway.Limits {
-	l := gateway.DefaultLimits()
+// limits returns the limits for clients from the configuration.
+func limits(c config.Config) app.Limits {
+	l := app.DefaultLimits()
 	l.Frame, l.Text, l.FileBytes, l.OutBuffer = int(c.Limits.Frame), c.Limits.Text, int64(c.Limits.Upload), int(c.Limits.OutBuffer)
 	l.Hello, l.Ping, l.Dead = time.Duration(c.Limits.Hello), time.Duration(c.Limits.Ping), time.Duration(c.Limits.Dead)
 	l.Connections, l.PerAddress, l.Commands = c.Limits.Connections, c.Limits.PerAddress, c.Limits.Commands

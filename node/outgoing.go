@@ -6,31 +6,7 @@ import (
 	"strings"
 
 	"parley/actors"
-	"parley/engine/event"
-	"parley/engine/msg/conv"
-	"parley/engine/msg/hook"
 )
-
-// The kinds of things that wait to be sent, with the times of their effects.
-var (
-	outgoingMail = &actors.Outgoing{Kind: "mail", Requested: func(body event.Message) (int64, uint64) {
-		return body.(*conv.Mail).At, 0
-	}}
-	outgoingChannel = &actors.Outgoing{Kind: "channel", Requested: func(body event.Message) (int64, uint64) {
-		return body.(*conv.Delivery).At, 0
-	}}
-	outgoingWebhook = &actors.Outgoing{Kind: "webhook", Requested: func(body event.Message) (int64, uint64) {
-		if seqs := body.(*hook.Delivery).Seqs; len(seqs) > 0 {
-			return 0, seqs[0]
-		}
-		return 0, 0
-	}}
-)
-
-func withOutgoing(h actors.Handler, o *actors.Outgoing) actors.Handler {
-	h.Outgoing = o
-	return h
-}
 
 // outgoingNote is the warning of the health page. A pause has its own.
 func (n *Node) outgoingNote() string {

@@ -29,7 +29,7 @@ func (n *Node) SignInLink(ctx context.Context, agent id.ID) (string, error) {
 }
 
 func (n *Node) link(ctx context.Context, agent id.ID, invitation bool) (string, error) {
-	secret, err := n.gateway.IssueLink(ctx, agent, linkLife, invitation)
+	secret, err := n.app.IssueLink(ctx, agent, linkLife, invitation)
 	if err != nil {
 		return "", err
 	}

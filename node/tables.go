@@ -52,7 +52,7 @@ func (n *Node) startTables() error {
 		return fmt.Errorf("tables.to: %w", err)
 	}
 	s := &tableSchedule{node: n, opts: tables.Options{
-		Centre: localTables{n.gateway.Service().Env}, To: to, Path: tables.PathOf(to),
+		Centre: localTables{n.app.Env}, To: to, Path: tables.PathOf(to),
 		Format: conf.Format, Personal: conf.Personal,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log, CPU: n.queries,
 	}}

@@ -18,13 +18,13 @@ import (
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/protocol"
 	"parley/gateway/webpush"
 	"parley/integration/mail/mailtest"
 	"parley/integration/mail/send"
 	"parley/internal/testlevel"
 	"parley/node"
+	"parley/node/app"
 	"parley/node/config"
 	"parley/node/listen"
 )
@@ -49,7 +49,7 @@ func startMailCentre(t *testing.T, dir string, server *mailtest.Server, ahead ti
 	o.Clustered, o.Now = true, func() time.Time { return time.Now().Add(ahead) }
 	o.Mail = func(m *send.Options) { m.TLS, m.Resolver = server.TLS, server }
 	var notified func() []id.ID
-	o.Gateway = func(g *gateway.Options) {
+	o.App = func(g *app.Options) {
 		notified, g.Push.Services = g.Push.Subscribed, webpush.ParseServices("*.push.test")
 		g.Push.Client = &http.Client{Transport: http.NewFileTransport(http.Dir(t.TempDir()))} // connects to nothing
 	}

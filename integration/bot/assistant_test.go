@@ -256,7 +256,7 @@ func TestAnAssistantAnswersATurnOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := view.(*conv.View)
-		env, bot := r.gateway.Service().Integrations, r.Config().ActiveBot(id.FromBytes(v.Bot.Id))
+		env, bot := r.App.Integrations, r.Config().ActiveBot(id.FromBytes(v.Bot.Id))
 		r.model.Script(ot.Steps(ot.Text("Lost"), ot.Hang), ot.Steps(ot.Text("Twice."), ot.Pause(10*time.Second), ot.Finish("stop")))
 		deposed, cancel := context.WithTimeout(r.t.Context(), time.Second)
 		defer cancel()
@@ -328,7 +328,7 @@ func TestTranslation(t *testing.T) {
 		if !strings.Contains(r.history(r.ana, c), `"original_text":"Here."`) || strings.Contains(r.history(r.customer, c), "Here.") {
 			t.Errorf("the team reads %s", r.history(r.ana, c))
 		}
-		if w := r.call(r.ana, "translate", protocol.Translate{Conv: c, Seq: 2, Language: "en"}); w.Code != http.StatusBadGateway || strings.Contains(w.Body.String(), "PRIVATE") {
+		if w := r.Post(r.ana, "translate", protocol.Translate{Conv: c, Seq: 2, Language: "en"}); w.Code != http.StatusBadGateway || strings.Contains(w.Body.String(), "PRIVATE") {
 			t.Errorf("a model that fails: %d %s", w.Code, w.Body)
 		}
 		r.refused(r.customer, "send", protocol.Send{Conv: c, Text: "a", OriginalText: "b"}, "invalid")
@@ -352,7 +352,7 @@ func TestSettingUpAnAssistant(t *testing.T) {
 		if got, key := try(ot.Say("Soon [1].")); got.Outcome != "answer" || got.Text != "Soon."+r.link || !got.Sources[0].Used || got.Tokens != ot.Tokens || key != "Bearer sk-secret" {
 			t.Errorf("got %+v with %q", got, key)
 		}
-		if listed := r.call(r.admin, "bots", nil).Body.String(); strings.Contains(listed, "sk-secret") || !r.settings().Model.HasKey {
+		if listed := r.Post(r.admin, "bots", nil).Body.String(); strings.Contains(listed, "sk-secret") || !r.settings().Model.HasKey {
 			t.Errorf("the list is %s", listed)
 		}
 		r.put(func(b *protocol.Bot) { b.Model.URL = "http://elsewhere.test/v1" })
@@ -375,7 +375,7 @@ func TestSettingUpAnAssistant(t *testing.T) {
 		} {
 			b := r.settings()
 			change(&b)
-			if got := r.call(r.admin, "put_bot", b).Body.String(); !strings.Contains(got, `"field":"`+field+`"`) {
+			if got := r.Post(r.admin, "put_bot", b).Body.String(); !strings.Contains(got, `"field":"`+field+`"`) {
 				t.Errorf("%s: %s", field, got)
 			}
 		}

@@ -84,10 +84,10 @@ func TestWhatABotsTokenAllows(t *testing.T) {
 		done[any](r, r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
 
 		self, _ := id.Parse(id.Bot, r.bot.ID)
-		if _, err := r.gateway.Service().Integrations.AsBot(r.t.Context(), self, "send", id.ID{1: 1}, &protocol.Send{Conv: conv, Text: "From within"}); err != nil || r.row(conv).Last.From != "bot" {
+		if _, err := r.App.Integrations.AsBot(r.t.Context(), self, "send", id.ID{1: 1}, &protocol.Send{Conv: conv, Text: "From within"}); err != nil || r.row(conv).Last.From != "bot" {
 			t.Errorf("%v, %+v", err, r.row(conv).Last)
 		}
-		if _, err := r.gateway.Service().Integrations.AsBot(r.t.Context(), self, "list", id.ID{}, &protocol.List{}); err == nil {
+		if _, err := r.App.Integrations.AsBot(r.t.Context(), self, "list", id.ID{}, &protocol.List{}); err == nil {
 			t.Error("a built-in bot lists conversations")
 		}
 	})
@@ -163,7 +163,7 @@ func TestABotHasTheRateLimitOfManyAgents(t *testing.T) {
 	inRig(t, func(r *rig) {
 		conv := r.begin(1)
 		for range 1001 { // uses up the limit of chunks
-			r.call(r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
+			r.Post(r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
 		}
 		for range 150 {
 			done[any](r, r.robin, "view", protocol.OfConv{Conv: conv})

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"sync"
 	"testing"
@@ -17,24 +16,20 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest/openapitest"
-	"parley/integration/bot"
-	"parley/integration/webhook"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 )
 
 var inbox = id.Format(id.Inbox, gatewaytest.Inbox)
 
 // rig is a node with a gateway, and an inbox whose bot is the rig itself, in a bubble.
 type rig struct {
-	*gatewaytest.Node
-	t       *testing.T
-	gateway *gateway.Gateway
-	bot     protocol.Credentials
+	*nodetest.Rig
+	t   *testing.T
+	bot protocol.Credentials
 
 	// Values of the header Authorization.
 	admin, ana, robin, customer string
@@ -64,15 +59,10 @@ func inRig(t *testing.T, play func(r *rig)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		r := &rig{t: t, customer: "Visitor " + inbox + ":" + gatewaytest.Secret(1)}
-		client := outgoingtest.Client(t, r)
-		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
-		var assistants bot.Assistants
-		bots := r.holdable((&bot.Bots{Hooks: hooks, Assistants: &assistants}).Handler())
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), bots), Lists: true})
-		hooks.Backend = r.Node
-		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, PublicURL: "https://chat.test"})
-		assistants.Start(r.gateway.Service().Integrations)
-		defer r.gateway.Close(t.Context())
+		r.Rig = nodetest.Start(t, nodetest.Options{
+			Node: gatewaytest.Options{Lists: true}, Outside: r, Handlers: r.handlers,
+			App: func(o *app.Options) { o.PublicURL = "https://chat.test" },
+		})
 		r.admin, r.ana = "Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "Bearer "+r.Token(gatewaytest.Ana, 0, time.Hour)
 		r.bot = done[protocol.Credentials](r, r.admin, "put_bot", protocol.Bot{Name: "Robin", URL: "http://bot.test/"})
 		r.robin = "Bearer " + r.bot.Token
@@ -81,6 +71,13 @@ func inRig(t *testing.T, play func(r *rig)) {
 		done[any](r, r.admin, "put_inbox", shop)
 		play(r)
 	})
+}
+
+// handlers execute only the effects on bots, which hold can delay. A reply in a channel would reach the bot's endpoint.
+func (r *rig) handlers(s *app.Senders) []actors.Handler {
+	all := s.Handlers()
+	bots := slices.IndexFunc(all, func(h actors.Handler) bool { return h.Kind == id.Bot })
+	return append(gatewaytest.DiscardMail(), r.holdable(all[bots]))
 }
 
 func (r *rig) holdable(h actors.Handler) actors.Handler {
@@ -132,7 +129,7 @@ func (r *rig) serves(endpoint http.HandlerFunc) {
 
 // RoundTrip lets a bot reach the gateway.
 func (r *rig) RoundTrip(req *http.Request) (*http.Response, error) {
-	return openapitest.Serve(r.t, r.gateway, req).Result(), nil
+	return r.Serve(req).Result(), nil
 }
 
 // after lets time pass, and returns the requests since the last call.
@@ -161,24 +158,14 @@ func (r *rig) expect(want ...string) []request {
 	return got
 }
 
-func (r *rig) call(who, cmd string, body any) *httptest.ResponseRecorder {
-	data, _ := json.Marshal(body)
-	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(bytes.TrimPrefix(data, []byte("null"))))
-	req.Header = http.Header{"Authorization": {who}, "Content-Type": {"application/json"}}
-	return openapitest.Serve(r.t, r.gateway, req)
-}
-
-func done[T any](r *rig, who, cmd string, body any) (ok T) {
+func done[T any](r *rig, who, cmd string, body any) T {
 	r.t.Helper()
-	if w := r.call(who, cmd, body); w.Code != http.StatusOK || json.Unmarshal(w.Body.Bytes(), &ok) != nil {
-		r.t.Fatalf("%s: %d %s", cmd, w.Code, w.Body)
-	}
-	return ok
+	return nodetest.Decode[T](r.t, r.Post(who, cmd, body))
 }
 
 func (r *rig) refused(who, cmd string, body any, code string) {
 	r.t.Helper()
-	if w := r.call(who, cmd, body); !bytes.Contains(w.Body.Bytes(), []byte(`"code":"`+code+`"`)) {
+	if w := r.Post(who, cmd, body); !bytes.Contains(w.Body.Bytes(), []byte(`"code":"`+code+`"`)) {
 		r.t.Errorf("%s %+v: %d %s, want %s", cmd, body, w.Code, w.Body, code)
 	}
 }

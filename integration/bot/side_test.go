@@ -17,7 +17,6 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/gateway/rest/openapitest"
 	"parley/integration/mail/text"
 	ot "parley/internal/openai/openaitest"
 )
@@ -35,7 +34,7 @@ func (r *rig) uploadMarked(c string) protocol.File {
 	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/files", &body)
 	req.Header = http.Header{"Authorization": {r.admin}, "Content-Type": {form.FormDataContentType()}}
 	var ok protocol.FileOK
-	if err := json.Unmarshal(openapitest.Serve(r.t, r.gateway, req).Body.Bytes(), &ok); err != nil {
+	if err := json.Unmarshal(r.Serve(req).Body.Bytes(), &ok); err != nil {
 		r.t.Fatal(err)
 	}
 	return ok.File
@@ -50,7 +49,7 @@ func (r *rig) markedSide(c string) string {
 		Conv: c, To: []string{address}, Cc: []string{"c" + address}, Bcc: []string{"b" + address},
 		Subject: sideMarker, Text: sideMarker, Files: []protocol.File{file},
 	})
-	svc := r.gateway.Service().Integrations
+	svc := r.App.Integrations
 	target, err := svc.LocateSide(r.t.Context(), refOf(c).ID, 1, false)
 	if err == nil {
 		err = svc.AddSideReply(r.t.Context(), id.ID{}, target, &conv.Post{
@@ -88,9 +87,9 @@ func TestNoSideConversationReachesACustomerABotOrATranscript(t *testing.T) {
 		r.expectUnmarked("the bot", string(done[json.RawMessage](r, r.robin, "view", protocol.OfConv{Conv: c})))
 
 		export := protocol.ExportContact{Contact: r.row(c).Contact, Format: "html"}
-		r.expectUnmarked("an export without notes", r.call(r.admin, "export_contact", export).Body.String())
+		r.expectUnmarked("an export without notes", r.Post(r.admin, "export_contact", export).Body.String())
 		export.Notes = true
-		if page := r.call(r.admin, "export_contact", export).Body.String(); !strings.Contains(page, "cdesk@") {
+		if page := r.Post(r.admin, "export_contact", export).Body.String(); !strings.Contains(page, "cdesk@") {
 			r.t.Errorf("an export with notes is %s", page)
 		}
 
@@ -103,7 +102,7 @@ func TestNoSideConversationReachesACustomerABotOrATranscript(t *testing.T) {
 		for _, who := range []string{r.admin, r.customer, r.robin} {
 			req := httptest.NewRequestWithContext(r.t.Context(), http.MethodGet, path, nil)
 			req.Header.Set("Authorization", who)
-			status := openapitest.Serve(r.t, r.gateway, req).Code
+			status := r.Serve(req).Code
 			if (status == http.StatusOK) != (who == r.admin) {
 				r.t.Errorf("the download of %.12s: %d", who, status)
 			}
@@ -118,7 +117,7 @@ func TestNoSideConversationReachesTheAssistant(t *testing.T) {
 		r.write(c, question, ot.Say("[HANDOVER] Refunds."), ot.Say("One."), ot.Say("Two."), ot.Say("Three."))
 		done[any](r.rig, r.ana, "draft_reply", protocol.DraftReply{Conv: c})
 		done[any](r.rig, r.ana, "summarize", protocol.Summarize{Conv: c})
-		r.call(r.ana, "translate", protocol.Translate{Conv: c, Seq: r.Conversation(refOf(c).ID).Sides[0].Sent})
+		r.Post(r.ana, "translate", protocol.Translate{Conv: c, Seq: r.Conversation(refOf(c).ID).Sides[0].Sent})
 		requests := r.model.Requests()
 		if len(requests) < 4 {
 			r.t.Errorf("the model got only %d requests", len(requests))

@@ -237,7 +237,7 @@ func TestARushDefersOnlyNewConversations(t *testing.T) {
 	inRig(t, unlimited, func(r *rig) {
 		running, first := r.receive(message("one")), message("new")
 		first.From.ID = "43"
-		calm := gatewaytest.Overload(&r.gateway.Service().Env.Admission)
+		calm := gatewaytest.Overload(&r.App.Env.Admission)
 		r.receive(message("two"))
 		if w := r.call(r.channel.Token, "receive", first); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
 			t.Errorf("a new customer gets %d %s", w.Code, w.Body)

@@ -8,12 +8,14 @@ import (
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
+
+	dto "github.com/prometheus/client_model/go"
 
 	"parley/engine/conversation"
 	"parley/engine/entity"
@@ -157,13 +159,14 @@ func TestAFailedReplyIsSentAgain(t *testing.T) {
 		if rows := unsent(); len(rows) != 0 {
 			t.Errorf("the unsent conversations are still %+v", rows)
 		}
-		families, err := r.sender.Registerer.(*prometheus.Registry).Gather()
+		families, err := r.Registry.Gather()
 		if err != nil {
 			t.Fatal(err)
 		}
 		got := map[string]float64{}
-		for _, m := range families[0].Metric {
-			got[m.Label[1].GetValue()] = m.Counter.GetValue()
+		replies := slices.IndexFunc(families, func(f *dto.MetricFamily) bool { return f.GetName() == "parley_channel_replies_total" })
+		for _, m := range families[replies].Metric {
+			got[m.Label[1].GetValue()] += m.Counter.GetValue()
 		}
 		if !maps.Equal(got, map[string]float64{"sent": 1, "failed": 1, "unknown": 0, "deferred": 0}) {
 			t.Errorf("the attempts are counted as %v", got)
@@ -230,7 +233,7 @@ func (uncertain) Send(context.Context, *messaging.Reply) error { return messagin
 
 func TestAnUnknownReplyWaitsForAnAgent(t *testing.T) {
 	inRig(t, unlimited, func(r *rig) {
-		r.sender.Kinds["api"] = uncertain{}
+		r.Senders.Replies.Kinds["api"] = uncertain{}
 		conv := r.receive(message("Hello"))
 		of := protocol.OfMessage{Conv: conv, Seq: r.reply(conv, "Hi")}
 		r.after(time.Hour)

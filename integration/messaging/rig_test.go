@@ -1,7 +1,6 @@
 package messaging_test
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -15,30 +14,22 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"parley/actors"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest"
 	"parley/gateway/rest/openapitest"
-	"parley/integration/bot"
-	"parley/integration/messaging"
-	"parley/integration/webhook"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 )
 
 var inbox, queue = id.Format(id.Inbox, gatewaytest.Inbox), id.Format(id.Queue, gatewaytest.Queue)
 
 // rig is a node with a gateway, an API channel and its connector, in a bubble.
 type rig struct {
-	*gatewaytest.Node
+	*nodetest.Rig
 	t       *testing.T
-	sender  *messaging.Sender
-	gateway *gateway.Gateway
 	admin   string // token of an API key
 	channel protocol.Credentials
 
@@ -59,17 +50,11 @@ func inRig(t *testing.T, limits protocol.Capabilities, play func(r *rig)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		r := &rig{t: t}
-		client := outgoingtest.Client(t, r)
-		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
-		r.sender = &messaging.Sender{Now: time.Now, Registerer: prometheus.NewRegistry(), Kinds: map[string]messaging.Kind{"api": messaging.API{Hooks: hooks}}}
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), r.sender.Handler(), (&bot.Bots{Hooks: hooks}).Handler()), Lists: true})
-		r.sender.Backend, hooks.Backend = r.Node, r.Node
-		o := gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, Limits: gateway.DefaultLimits()}
-		o.Limits.Commands, o.Limits.FileBytes = 10_000, 200<<10
-		r.gateway = gateway.New(o)
-		defer r.gateway.Close(t.Context())
-		r.admin = r.Token(gatewaytest.Adam, 0, time.Hour)
-		r.admin = done[protocol.CreateAPIKeyOK](r, "create_api_key", protocol.CreateAPIKey{Name: "Script", Role: "administrator"}).Token
+		r.Rig = nodetest.Start(t, nodetest.Options{
+			Node: gatewaytest.Options{Lists: true}, Outside: r, Handlers: nodetest.Deliver,
+			App: func(o *app.Options) { o.Limits.Commands, o.Limits.FileBytes = 10_000, 200<<10 },
+		})
+		r.admin = r.AdminKey("Script")
 		r.channel = done[protocol.Credentials](r, "put_channel", protocol.PutChannel{Inbox: inbox, Kind: "api", Name: "Pigeon", URL: "http://connector.test/", Capabilities: &limits})
 		play(r)
 	})
@@ -133,12 +118,11 @@ func (r *rig) expect(d time.Duration, want ...string) []request {
 
 func (r *rig) serve(token string, req *http.Request) *httptest.ResponseRecorder {
 	req.Header.Set("Authorization", "Bearer "+token)
-	return openapitest.Serve(r.t, r.gateway, req)
+	return r.Serve(req)
 }
 
 func (r *rig) call(token, cmd string, body any) *httptest.ResponseRecorder {
-	data, _ := json.Marshal(body)
-	return r.serve(token, httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(data)))
+	return r.Post("Bearer "+token, cmd, body)
 }
 
 func (r *rig) get(token, path string) *httptest.ResponseRecorder {

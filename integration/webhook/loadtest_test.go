@@ -27,7 +27,7 @@ func TestLoadTestReachesWebhooksOnlyIfItAsks(t *testing.T) {
 			r.subscribe("message.created", "agent.presence")
 			since := time.Now().UnixMilli()
 
-			r.call("Visitor "+inbox+":"+gatewaytest.Secret(1), "start", object{"text": "Simulated"})
+			r.Post("Visitor "+inbox+":"+gatewaytest.Secret(1), "start", object{"text": "Simulated"})
 			var want []string
 			if asks {
 				want = []string{"Simulated"}
@@ -45,7 +45,7 @@ func TestLoadTestReachesWebhooksOnlyIfItAsks(t *testing.T) {
 			}
 			_, real := r.begin(1, "Real")
 			r.expect("Real", "From a rule")
-			w := r.call(r.admin, "assign", object{"conv": real, "agent": id.Format(id.Agent, marked)})
+			w := r.Post(r.admin, "assign", object{"conv": real, "agent": id.Format(id.Agent, marked)})
 			if !strings.Contains(w.Body.String(), "unknown_agent") {
 				t.Errorf("a real customer for a simulated agent: %s", w.Body)
 			}

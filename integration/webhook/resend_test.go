@@ -153,7 +153,7 @@ func TestResendWaitsForItsReceiverAndCanBeEnded(t *testing.T) {
 		r.expect("conversation.erased")
 
 		for _, since := range []int64{0, time.Now().Add(time.Hour).UnixMilli()} {
-			if w := r.call(r.admin, "resend_webhook", protocol.ResendWebhook{ID: hook.ID, Since: since}); w.Code != http.StatusUnprocessableEntity {
+			if w := r.Post(r.admin, "resend_webhook", protocol.ResendWebhook{ID: hook.ID, Since: since}); w.Code != http.StatusUnprocessableEntity {
 				r.t.Errorf("since %d: %s", since, w.Body)
 			}
 		}
@@ -175,7 +175,7 @@ func TestEventsAreKeptOnlyForThoseWhoNeedThem(t *testing.T) {
 		again.ID = r.subscribe("message.created").ID
 		fill(10_100)
 		var refusal protocol.Error
-		w := r.call(r.admin, "resend_webhook", again)
+		w := r.Post(r.admin, "resend_webhook", again)
 		if err := json.Unmarshal(w.Body.Bytes(), &refusal); err != nil || refusal.Code != protocol.Invalid || refusal.Details["oldest"] != float64(kept) {
 			r.t.Fatalf("want the oldest time %d: %s", kept, w.Body)
 		}

@@ -1,12 +1,10 @@
 package webhook_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"sync"
 	"testing"
@@ -15,21 +13,20 @@ import (
 
 	"parley/actors"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest/openapitest"
 	"parley/integration/webhook"
 	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 )
 
 // rig is a node with a gateway and a receiver of webhooks, in a bubble.
 type rig struct {
-	*gatewaytest.Node
-	t       *testing.T
-	gateway *gateway.Gateway
-	admin   string
+	*nodetest.Rig
+	t     *testing.T
+	admin string
 
 	mu       sync.Mutex
 	requests []request
@@ -58,13 +55,14 @@ func inRig(t *testing.T, o webhook.Options, play func(r *rig)) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &rig{t: t}
 		o.Client, o.Now = outgoingtest.Client(t, r), time.Now
-		s := webhook.New(o)
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{s.Handler(), s.ResendHandler()}, Lists: true})
-		s.Backend = r.Node
-		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: o.Client, Hooks: s})
-		defer r.gateway.Close(t.Context())
-		r.admin = "Bearer " + r.Token(gatewaytest.Adam, 0, 30*24*time.Hour)
-		r.admin = "Bearer " + done[protocol.CreateAPIKeyOK](r, "create_api_key", protocol.CreateAPIKey{Name: "Set-up", Role: "administrator"}).Token
+		r.Rig = nodetest.Start(t, nodetest.Options{
+			Node: gatewaytest.Options{Lists: true}, Outside: r,
+			Handlers: func(s *app.Senders) []actors.Handler {
+				s.Hooks = webhook.New(o)
+				return nodetest.Deliver(s)
+			},
+		})
+		r.admin = "Bearer " + r.AdminKey("Set-up")
 		play(r)
 	})
 }
@@ -127,21 +125,10 @@ func summary(all []request) (lines []string) {
 	return lines
 }
 
-func (r *rig) call(authorization, cmd string, body any) *httptest.ResponseRecorder {
-	data, _ := json.Marshal(body)
-	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(data))
-	req.Header.Set("Authorization", authorization)
-	req.Header.Set("Content-Type", "application/json")
-	return openapitest.Serve(r.t, r.gateway, req)
-}
-
 // done runs a command as an administrator.
-func done[T any](r *rig, cmd string, body any) (ok T) {
+func done[T any](r *rig, cmd string, body any) T {
 	r.t.Helper()
-	if w := r.call(r.admin, cmd, body); w.Code != http.StatusOK || json.Unmarshal(w.Body.Bytes(), &ok) != nil {
-		r.t.Fatalf("%s: %d %s", cmd, w.Code, w.Body)
-	}
-	return ok
+	return nodetest.Decode[T](r.t, r.Post(r.admin, cmd, body))
 }
 
 func (r *rig) subscribe(events ...string) protocol.Credentials {

@@ -260,19 +260,19 @@ func TestInvalidWebhooksAreRefused(t *testing.T) {
 			"message.created, message.de": {URL: "http://crm.test", Events: []string{"message_created"}},
 			"no such webhook":             {ID: id.Format(id.Webhook, id.ID{1: 1}), URL: "http://crm.test", Events: all},
 		} {
-			if w := r.call(r.admin, "put_webhook", b); w.Code/100 != 4 || !strings.Contains(w.Body.String(), says) {
+			if w := r.Post(r.admin, "put_webhook", b); w.Code/100 != 4 || !strings.Contains(w.Body.String(), says) {
 				t.Errorf("%+v: %d %s", b, w.Code, w.Body)
 			}
 		}
 		valid := protocol.PutWebhook{URL: "http://crm.test", Events: all}
 		oneQueue := done[protocol.CreateAPIKeyOK](r, "create_api_key", protocol.CreateAPIKey{Name: "Part", Role: "administrator", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}})
-		if w := r.call("Bearer "+oneQueue.Token, "put_webhook", valid); w.Code != http.StatusForbidden {
+		if w := r.Post("Bearer "+oneQueue.Token, "put_webhook", valid); w.Code != http.StatusForbidden {
 			t.Errorf("a key for one queue: %s", w.Body)
 		}
 		for range 20 {
 			r.subscribe("*")
 		}
-		if w := r.call(r.admin, "put_webhook", valid); !strings.Contains(w.Body.String(), "too_many_integrations") {
+		if w := r.Post(r.admin, "put_webhook", valid); !strings.Contains(w.Body.String(), "too_many_integrations") {
 			t.Errorf("one too many: %s", w.Body)
 		}
 	})

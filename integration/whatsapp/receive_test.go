@@ -253,7 +253,7 @@ func TestNoProgramActsForWhatsApp(t *testing.T) {
 
 func TestAMessageIsTakenOnceAfterARush(t *testing.T) {
 	inRig(t, func(r *rig) {
-		calm := gatewaytest.Overload(&r.gateway.Service().Env.Admission)
+		calm := gatewaytest.Overload(&r.App.Env.Admission)
 		both := []meta.Object{mia.Text("wamid.1", "one"), mia.Text("wamid.2", "two")}
 		r.post(http.StatusServiceUnavailable, both...)
 		calm()

@@ -1,12 +1,9 @@
 package whatsapp_test
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"crypto/rand"
 	"encoding/json"
-	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -18,16 +15,14 @@ import (
 
 	"parley/actors"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest"
-	"parley/gateway/rest/openapitest"
 	"parley/integration/messaging"
 	"parley/integration/whatsapp"
 	meta "parley/integration/whatsapp/whatsapptest"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 )
 
 const fileBytes = 1000
@@ -39,11 +34,9 @@ var (
 
 // rig is a node with a gateway, a WhatsApp channel and Meta's side of it, in a bubble.
 type rig struct {
-	*gatewaytest.Node
+	*nodetest.Rig
 	t       *testing.T
 	meta    *meta.Server
-	gateway *gateway.Gateway
-	options whatsapp.Options
 	sender  atomic.Pointer[whatsapp.Channel]
 	webhook http.Handler
 	admin   string // token of an API key
@@ -55,22 +48,18 @@ func inRig(t *testing.T, play func(r *rig)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		r := &rig{t: t, meta: meta.New(t)}
-		replies := &messaging.Sender{Now: time.Now, Kinds: map[string]messaging.Kind{"whatsapp": r}}
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{replies.Handler()}, Lists: true})
-		replies.Backend = r.Node
-		r.options = whatsapp.Options{
-			Backend: r.Node, Client: outgoingtest.Client(t, r), FileBytes: fileBytes, Paused: r.paused.Load, Now: time.Now, Rand: rand.Reader, Logger: slog.New(slog.DiscardHandler),
-		}
-		r.restart()
-		o := gateway.Options{
-			Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: r.options.Client, WhatsApp: r.sender.Load(), Limits: gateway.DefaultLimits(),
-		}
-		o.Limits.Commands = 10_000
-		r.gateway = gateway.New(o)
-		defer r.gateway.Close(t.Context())
-		r.webhook = r.sender.Load().Webhook(r.gateway.Service().Integrations)
-		r.admin = r.Token(gatewaytest.Adam, 0, time.Hour)
-		r.admin = done[protocol.CreateAPIKeyOK](r, "create_api_key", protocol.CreateAPIKey{Name: "Script", Role: "administrator"}).Token
+		r.Rig = nodetest.Start(t, nodetest.Options{
+			Node: gatewaytest.Options{Lists: true}, Outside: r,
+			Handlers: func(s *app.Senders) []actors.Handler {
+				s.WhatsApp.FileBytes, s.WhatsApp.Paused = fileBytes, r.paused.Load
+				s.Replies.Kinds["whatsapp"] = r
+				r.sender.Store(s.WhatsApp)
+				return nodetest.Deliver(s)
+			},
+			App: func(o *app.Options) { o.Limits.Commands = 10_000 },
+		})
+		r.webhook = r.Senders.WhatsApp.Webhook(r.App.Integrations)
+		r.admin = r.AdminKey("Script")
 		done[any](r, "put_channel", settings(protocol.PutWhatsApp{
 			AccountID: meta.AccountID, PhoneNumberID: meta.PhoneNumberID, AccessToken: meta.AccessToken, AppSecret: meta.AppSecret, GraphURL: new("http://graph.test/" + meta.Version),
 		}))
@@ -83,7 +72,11 @@ func settings(w protocol.PutWhatsApp) protocol.PutChannel {
 }
 
 // restart lets replies be sent by a node that remembers nothing.
-func (r *rig) restart() { r.sender.Store(whatsapp.New(r.options)) }
+func (r *rig) restart() {
+	o := r.Senders.WhatsApp.Options
+	o.Registerer = nil
+	r.sender.Store(whatsapp.New(o))
+}
 
 func (r *rig) Send(ctx context.Context, reply *messaging.Reply) error {
 	return r.sender.Load().Send(ctx, reply)
@@ -136,25 +129,16 @@ func (r *rig) only() protocol.Row {
 
 func (r *rig) serve(req *http.Request) *httptest.ResponseRecorder {
 	req.Header.Set("Authorization", "Bearer "+r.admin)
-	return openapitest.Serve(r.t, r.gateway, req)
+	return r.Serve(req)
 }
 
 func (r *rig) call(cmd string, body any) *httptest.ResponseRecorder {
-	data, _ := json.Marshal(body)
-	return r.serve(httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(data)))
-}
-
-func must[T any](r *rig, w *httptest.ResponseRecorder) (ok T) {
-	r.t.Helper()
-	if w.Code >= 300 || json.Unmarshal(w.Body.Bytes(), &ok) != nil {
-		r.t.Fatalf("%d %s", w.Code, w.Body)
-	}
-	return ok
+	return r.Post("Bearer "+r.admin, cmd, body)
 }
 
 func done[T any](r *rig, cmd string, body any) T {
 	r.t.Helper()
-	return must[T](r, r.call(cmd, body))
+	return nodetest.Decode[T](r.t, r.call(cmd, body))
 }
 
 // refused checks the code of a command's error, and a part of its text.

@@ -17,6 +17,7 @@ import (
 	"parley/engine/webhook"
 	"parley/gateway/protocol"
 	meta "parley/integration/whatsapp/whatsapptest"
+	"parley/node/nodetest"
 )
 
 var tooFast = meta.Error(http.StatusBadRequest, 131056, "Pair rate limit hit")
@@ -43,7 +44,7 @@ func TestRepliesAndTheirStatuses(t *testing.T) {
 
 func TestAnArticleIsSentAsTitleAndLink(t *testing.T) {
 	inRig(t, func(r *rig) {
-		r.gateway.Service().PublicURL = "https://chat.example"
+		r.App.PublicURL = "https://chat.example"
 		put := protocol.Article{Title: "Returns", Text: "Text"}
 		article := done[protocol.OfArticle](r, "put_article", put).Article
 		r.reply(protocol.Send{Conv: r.begin(mia), Article: article})
@@ -117,7 +118,7 @@ func (r *rig) upload(conv, name, content string) protocol.File {
 	_ = form.Close()
 	req := httptest.NewRequest(http.MethodPost, "/api/v1/files", &body)
 	req.Header.Set("Content-Type", form.FormDataContentType())
-	return must[protocol.FileOK](r, r.serve(req)).File
+	return nodetest.Decode[protocol.FileOK](r.t, r.serve(req)).File
 }
 
 func TestAReplyInSeveralParts(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 
 	"parley/gateway/protocol"
 	meta "parley/integration/whatsapp/whatsapptest"
+	"parley/node/nodetest"
 )
 
 func TestSettingsAreChecked(t *testing.T) {
@@ -35,7 +36,7 @@ func TestSecretsAreNeverRead(t *testing.T) {
 		r.rows()
 		for _, cmd := range []string{"channels", "config", "audit"} {
 			w := r.call(cmd, struct{}{})
-			must[any](r, w)
+			nodetest.Decode[any](r.t, w)
 			for _, secret := range []string{meta.AccessToken, meta.AppSecret, "EAAnew", "new-secret"} {
 				if strings.Contains(w.Body.String(), secret) {
 					t.Errorf("%s has %s", cmd, secret)

@@ -1,11 +1,6 @@
-// Package nodetest runs the table of commands on a node in memory, for the tests of the packages below service. A Client calls the
-// table directly, so there are no sockets, pushes or rate limits. The tests of gateway cover those. Answers are
-// projected for the caller, as a transport does.
 package nodetest
 
 import (
-	"context"
-	"log/slog"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -18,25 +13,17 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
-	"parley/gateway"
-	"parley/gateway/auth"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/internal/cpushare"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
-	"parley/service/backend"
-	"parley/service/commands"
 )
 
-// Centre is a node and its services, in a synctest bubble.
+// Centre is a Rig in a synctest bubble, with clients that call the table of commands directly. They meet no
+// sockets, pushes or rate limits. Their answers are projected for the caller, as a transport does.
 type Centre struct {
-	T        *testing.T
-	Node     *gatewaytest.Node
-	Services *Services
-	Outside  http.ServeMux // gets the requests to integrations
+	*Rig
+	T       *testing.T
+	Outside http.ServeMux // gets the requests to integrations
 
-	auth      *auth.Auth
 	keys      atomic.Uint32
 	skipped   atomic.Int64 // the sum of all calls of Skip
 	sessions  sync.Map     // the keys are of type actors.SessionPair
@@ -52,42 +39,15 @@ func Run(t *testing.T, test func(*testing.T, *Centre)) {
 // RunWith is like Run, on a node with other options. It ignores o.Now.
 func RunWith(t *testing.T, o gatewaytest.Options, test func(*testing.T, *Centre)) {
 	t.Helper()
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
+	Bubble(t, func(t *testing.T) {
 		c := &Centre{T: t}
 		o.Now = c.now
-		c.Node = gatewaytest.Start(t, o)
-		c.Services = c.NewServices(c.Node)
-		c.auth = auth.New(auth.Options{Backend: c.Node, Now: c.now, Rand: randtest.New(4)})
-		t.Cleanup(c.auth.Close)
+		c.Rig = Start(t, Options{Node: o, Outside: &c.Outside})
 		var heartbeats sync.WaitGroup
 		heartbeats.Go(c.keepSessions)
 		t.Cleanup(heartbeats.Wait)
 		test(t, c)
 	})
-}
-
-// Services are the services of one node.
-type Services struct {
-	*commands.Services
-	Close func() // is also called at the end of the test
-}
-
-// NewServices returns the services of another node of the centre. As in a node, a gateway gives them their dependencies. It gets no requests.
-func (c *Centre) NewServices(b backend.Backend) *Services {
-	o := gateway.Options{
-		Backend: b, UI: http.NotFoundHandler(), Now: c.now, Rand: randtest.New(3),
-		Logger:   slog.New(slog.NewTextHandler(c.T.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
-		Queries:  cpushare.New(cpushare.Options{Cores: 1, PerCaller: 4, Now: time.Now}),
-		Outgoing: outgoingtest.Client(c.T, &c.Outside),
-	}
-	if c.Node.Feed != nil {
-		o.NextChange = c.Node.Feed.NextChange
-	}
-	g := gateway.New(o)
-	s := &Services{g.Service(), sync.OnceFunc(func() { g.Close(context.Background()) })}
-	c.T.Cleanup(s.Close)
-	return s
 }
 
 // keepSessions reports the sessions of connected clients until the test ends. The node would end them otherwise.

@@ -25,18 +25,18 @@ var address = netip.MustParseAddrPort(gatewaytest.Remote).Addr()
 // Client is a customer, an agent or a program. It is authenticated for each command, so a change of its role or key applies at once.
 type Client struct {
 	*Centre
-	services     *Services
+	app          *App
 	session      id.ID // zero: not connected
-	authenticate func(*Services) (service.Caller, *protocol.Error)
+	authenticate func(*App) (service.Caller, *protocol.Error)
 }
 
 // WithToken returns the agent of a session token, or the program of an API token.
 func (c *Centre) WithToken(token string) *Client {
-	return &Client{Centre: c, services: c.Services, authenticate: func(s *Services) (service.Caller, *protocol.Error) {
+	return &Client{Centre: c, app: c.App, authenticate: func(s *App) (service.Caller, *protocol.Error) {
 		if strings.HasPrefix(token, service.APITokenPrefix) {
 			return s.Accounts.Program(token)
 		}
-		return c.auth.Token(c.T.Context(), token)
+		return s.Auth.Token(c.T.Context(), token)
 	}}
 }
 
@@ -69,8 +69,8 @@ func (c *Centre) Visitor(n byte) *Client {
 
 // VisitorOf returns the anonymous customer number n of an inbox.
 func (c *Centre) VisitorOf(inbox string, n byte) *Client {
-	return &Client{Centre: c, services: c.Services, authenticate: func(s *Services) (service.Caller, *protocol.Error) {
-		caller, err := c.auth.Visitor(c.T.Context(), inbox, gatewaytest.Secret(n))
+	return &Client{Centre: c, app: c.App, authenticate: func(s *App) (service.Caller, *protocol.Error) {
+		caller, err := s.Auth.Visitor(c.T.Context(), inbox, gatewaytest.Secret(n))
 		if err == nil {
 			err = s.Identify(&caller, gatewaytest.Secret(n), address)
 		}
@@ -79,9 +79,9 @@ func (c *Centre) VisitorOf(inbox string, n byte) *Client {
 }
 
 // At returns the same client at another node.
-func (c *Client) At(s *Services) *Client {
+func (c *Client) At(s *App) *Client {
 	moved := *c
-	moved.services = s
+	moved.app = s
 	return &moved
 }
 
@@ -94,7 +94,7 @@ func (c *Client) Call(cmd string, body any) Answer {
 // CallKey runs a command with an idempotency key, or with a new one if key is empty. A connected client also waits for the command's effects.
 func (c *Client) CallKey(key, cmd string, body any) Answer {
 	c.T.Helper()
-	command := c.services.Table.Find(cmd)
+	command := c.app.Table.Find(cmd)
 	if command == nil || command.Kind == service.Session || command.Kind == service.Volatile {
 		c.T.Fatalf("%s is unknown, or needs a gateway", cmd)
 	}
@@ -123,12 +123,12 @@ func (c *Client) CallKey(key, cmd string, body any) Answer {
 }
 
 func (c *Client) run(command *service.Command, key string, raw []byte) (any, *protocol.Error) {
-	caller, err := c.authenticate(c.services)
+	caller, err := c.authenticate(c.app)
 	if err != nil {
 		return nil, err
 	}
 	caller.Session, caller.Address = c.session, address
-	x := &service.Exec{Env: c.services.Env, Caller: &caller}
+	x := &service.Exec{Env: c.app.Env, Caller: &caller}
 	if x.Key, err = x.ParseKey(&caller, key); err != nil {
 		return nil, err
 	}

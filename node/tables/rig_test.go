@@ -3,28 +3,23 @@ package tables
 import (
 	"bytes"
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
-	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"syscall"
 	"testing"
-	"testing/synctest"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
+	"parley/client"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/gateway/rest/openapitest"
 	"parley/internal/objectstore"
 	"parley/internal/randtest"
+	"parley/node/nodetest"
 )
 
 // memory is a destination that can become full.
@@ -75,8 +70,7 @@ func (m *memory) contains(text string) bool {
 // rig is the centre of gatewaytest with a destination. In its bubble it is 2000-01-01 00:00 UTC at first.
 type rig struct {
 	t       *testing.T
-	node    *gatewaytest.Node
-	gateway *gateway.Gateway
+	node    *nodetest.Rig
 	token   string
 	to      *memory
 	options Options
@@ -85,8 +79,7 @@ type rig struct {
 type object = map[string]any
 
 func withRig(t *testing.T, format string, test func(*rig)) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) { test(newRig(t, format, gatewaytest.Options{})) })
+	nodetest.Bubble(t, func(t *testing.T) { test(newRig(t, format, gatewaytest.Options{})) })
 }
 
 func inBothFormats(t *testing.T, test func(*rig)) {
@@ -98,8 +91,7 @@ func inBothFormats(t *testing.T, test func(*rig)) {
 
 func newRig(t *testing.T, format string, o gatewaytest.Options) *rig {
 	o.Lists = true
-	r := &rig{t: t, node: gatewaytest.Start(t, o), to: newMemory()}
-	r.serve(r.node)
+	r := &rig{t: t, node: nodetest.Start(t, nodetest.Options{Node: o}), to: newMemory()}
 	r.token = r.node.Token(gatewaytest.Adam, 0, 24*time.Hour)
 	r.options = Options{
 		Centre: Remote(r.send), To: r.to, Path: PathOf(r.to), Format: format,
@@ -108,32 +100,13 @@ func newRig(t *testing.T, format string, o gatewaytest.Options) *rig {
 	return r
 }
 
-// serve starts the gateway that gets all further requests.
-func (r *rig) serve(backend gateway.Backend) {
-	g := gateway.New(gateway.Options{
-		Backend: backend, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
-		UI: http.NotFoundHandler(),
-	})
-	r.gateway = g
-	r.t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-		defer cancel()
-		g.Close(ctx)
-	})
-}
-
 func (r *rig) send(ctx context.Context, command string, body, ok any) error {
-	data, _ := json.Marshal(body)
-	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/v1/"+command, bytes.NewReader(data))
-	request.Header.Set("Authorization", "Bearer "+r.token)
-	answer := openapitest.Serve(r.t, r.gateway, request)
-	if answer.Code == http.StatusOK {
-		return json.Unmarshal(answer.Body.Bytes(), ok)
+	err := r.node.REST(ctx, r.token, command, body, ok)
+	refusal, refused := errors.AsType[*client.Error](err)
+	if refused {
+		return &protocol.Error{Code: refusal.Code, Message: refusal.Message}
 	}
-	refusal := &protocol.Error{}
-	r.must(json.Unmarshal(answer.Body.Bytes(), refusal))
-	refusal.Message = answer.Body.String()
-	return refusal
+	return err
 }
 
 func (r *rig) must(err error) {

@@ -52,8 +52,8 @@ func TestOnlyTheFirstPageAsksForTooManyStates(t *testing.T) {
 			agent.Id, agent.Login = id.ID{1: 7, 15: byte(n)}.Bytes(), fmt.Sprint("agent", n)
 			r.node.Put(agent)
 		}
-		history := &longHistory{Node: r.node}
-		r.serve(history)
+		history := &longHistory{Node: r.node.Node}
+		r.node.App = r.node.NewApp(history)
 		r.write()
 		agents := int32(len(r.node.Config().Agents))
 		if answered, refused := history.answered.Load(), history.refused.Load(); answered != agents || refused != 2 {

@@ -101,19 +101,19 @@ func TestAKeyFromCreationToRevocation(t *testing.T) {
 			t.Errorf("the audit log has %s", gatewaytest.AuditLine(e))
 		}
 
-		other := r.NewServices(r.Node)
-		lastUse := func(at *Services) int64 {
+		other := r.NewApp(r.Node)
+		lastUse := func(at *App) int64 {
 			synctest.Wait()
 			return Do[protocol.APIKeysOK](admin.At(at), "api_keys", protocol.Empty{}).Keys[0].LastUsedAt
 		}
-		if at := lastUse(r.Services); at != 0 {
+		if at := lastUse(r.App); at != 0 {
 			t.Errorf("a new key was used at %d", at)
 		}
 		bot, first := r.WithToken(created.Token), time.Now().UnixMilli()
 		Do[protocol.ConfigOK](bot, "config", protocol.Empty{})
 		r.Pass(time.Minute)
 		Do[protocol.ConfigOK](bot, "config", protocol.Empty{})
-		if here, there := lastUse(r.Services), lastUse(other); here != time.Now().UnixMilli() || there < first || there >= here {
+		if here, there := lastUse(r.App), lastUse(other); here != time.Now().UnixMilli() || there < first || there >= here {
 			t.Errorf("used at %d and now; the gateways say %d and %d", first, here, there)
 		}
 

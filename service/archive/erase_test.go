@@ -176,7 +176,7 @@ func TestRetentionYieldsInAnOverload(t *testing.T) {
 			page, _ := index.List.Ask(ctx, r.Node, q)
 			return page, nil
 		}
-		eraser := privacy.New(privacy.Options{Now: r.Services.Env.Now, List: list, CPU: cpu})
+		eraser := privacy.New(privacy.Options{Now: r.App.Env.Now, List: list, CPU: cpu})
 		eraser.Use(r.Node.Node)
 		began := time.Now()
 		if erased, err := eraser.EraseExpired(t.Context()); erased != 2 || err != nil || time.Since(began) < 1800*time.Millisecond {

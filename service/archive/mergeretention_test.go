@@ -36,7 +36,7 @@ func TestTheRetentionOfASourceBeginsWithTheEndOfItsTarget(t *testing.T) {
 			page, _ := index.List.Ask(ctx, r.Node, q)
 			return page, nil
 		}
-		eraser := privacy.New(privacy.Options{Now: r.Services.Env.Now, List: list})
+		eraser := privacy.New(privacy.Options{Now: r.App.Env.Now, List: list})
 		eraser.Use(r.Node.Node)
 		expectAfter := func(wait time.Duration, kept bool) {
 			t.Helper()

@@ -58,7 +58,7 @@ func newestMessage(who *Client, conv string) (m protocol.PublicMessage) {
 
 func TestArticleIsSentAsCardAndLink(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
-		r.Services.Env.PublicURL = "https://chat.example/2468"
+		r.App.Env.PublicURL = "https://chat.example/2468"
 		changeShop(r, func(i *centre.Inbox) { i.RedactPatterns = []string{`\d{4}`} })
 		agent, conv := r.As(service.Agent), chatWithAna(r, 1, "Hello")
 		for _, title := range []string{"Returns", "Returns [EU]", "Orders at shop.example"} {

@@ -40,7 +40,7 @@ func (many) Query(_ context.Context, list actors.Query) []event.Message {
 
 func TestTheOldestOf10000CustomersIsFound(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
-		agent := r.As(service.Agent).At(r.NewServices(many{r.Node}))
+		agent := r.As(service.Agent).At(r.NewApp(many{r.Node}))
 		find := func(query string) (names []string, requests int) {
 			q := protocol.FindContacts{Query: query}
 			for requests = 1; ; requests++ {

@@ -29,7 +29,7 @@ func TestWhoSeesOutgoingDelays(t *testing.T) {
 			return create(id.Webhook, "put_webhook", protocol.PutWebhook{Name: name, URL: "https://crm.test/", Events: []string{"message.created"}})
 		}
 		channel := create(id.Channel, "put_channel", protocol.PutChannel{Inbox: inbox, Kind: "api", URL: "https://connector.test/"})
-		now := c.Services.Integrations.Now()
+		now := c.App.Integrations.Now()
 		waits := func(kind string, target id.Ref, minutes int) actors.Unsent {
 			return actors.Unsent{Kind: kind, Target: target, Count: minutes, Since: now.Add(-time.Duration(minutes) * time.Minute)}
 		}
@@ -42,7 +42,7 @@ func TestWhoSeesOutgoingDelays(t *testing.T) {
 			waits("channel", channel, 10),
 			waits("mail", id.Ref{Kind: id.Mail, ID: demo.ShopInbox}, 4),
 		}
-		c.Services.Integrations.Unsent = func(context.Context) []actors.Unsent { return unsent }
+		c.App.Integrations.Unsent = func(context.Context) []actors.Unsent { return unsent }
 		check := func(who string, as *nodetest.Client, want string) {
 			t.Helper()
 			got := ""

@@ -31,7 +31,7 @@ type streamReader struct {
 	h    *Centre
 	key  protocol.CreateAPIKeyOK
 	body protocol.ReadEvents
-	at   *Services
+	at   *App
 	raw  string // the answers of the last call of all
 }
 
@@ -51,7 +51,7 @@ type streamPage struct {
 func newStreamReader(h *Centre, admin *Client, queues ...string) *streamReader {
 	h.Pass(time.Second) // the feeds begin
 	key := protocol.CreateAPIKey{Name: "Reader", Role: "supervisor", Permissions: []string{"event.read"}, Queues: queues}
-	return &streamReader{h: h, at: h.Services, key: Do[protocol.CreateAPIKeyOK](admin, "create_api_key", key)}
+	return &streamReader{h: h, at: h.App, key: Do[protocol.CreateAPIKeyOK](admin, "create_api_key", key)}
 }
 
 func (r *streamReader) ask() Answer {
@@ -238,7 +238,7 @@ func TestTheStreamWaitsForEvents(t *testing.T) {
 			t.Errorf("with a revoked key: %s", a.Body)
 		}
 		r.key = newStreamReader(h, admin).key
-		if a, took = wait(func() { h.Services.Close() }); a.Error != nil || took > 3*time.Second {
+		if a, took = wait(func() { h.App.Close() }); a.Error != nil || took > 3*time.Second {
 			t.Errorf("at the end of the services, after %v: %s", took, a.Body)
 		}
 	})
@@ -289,7 +289,7 @@ func TestAReaderThatIsWokenInVainBacksOff(t *testing.T) {
 		_, conv := h.Talk()
 		c, _ := id.Parse(id.Conversation, conv)
 		r, b := newStreamReader(h, admin), &streamBackend{Backend: h.Node}
-		r.at = h.NewServices(b)
+		r.at = h.NewApp(b)
 		r.body.Types = []string{"conversation.started"}
 		for _, quiet := range []struct{ before, latency time.Duration }{{0, 500 * time.Millisecond}, {900 * time.Millisecond, 50 * time.Millisecond}} {
 			r.body.WaitMs = 0
@@ -334,7 +334,7 @@ func TestAQuarantineHoldsBackOnlyItsShard(t *testing.T) {
 			}
 		}
 		b := &streamBackend{Backend: h.Node, quarantined: id.Format(id.Conversation, broken)}
-		r.at = h.NewServices(b)
+		r.at = h.NewApp(b)
 		r.expect("", others...)
 		if page := Must[streamPage](t, r.ask()); !page.Partial || page.More || len(page.Events) > 0 {
 			t.Errorf("during the quarantine: %+v", page)

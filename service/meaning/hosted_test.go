@@ -33,7 +33,7 @@ func TestASlowServerStillServesTheAssistant(t *testing.T) {
 		}
 		isSlow := func(want bool, indexed int) {
 			t.Helper()
-			warning := r.Services.Meaning.Warning()
+			warning := r.App.Meaning.Warning()
 			if s := r.hasState("ready", indexed); s.Slow != want || (warning != "") != want {
 				t.Errorf("the status is %+v, with the warning %q", s, warning)
 			}

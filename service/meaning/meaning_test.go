@@ -179,9 +179,9 @@ func (b interruptible) Subscribe(ref id.Ref, sink actors.Sink) func() {
 
 func TestANodeEmbedsOnlyWhatItHasMissed(t *testing.T) {
 	run(t, func(t *testing.T, r *rig) {
-		r.Services.Meaning.Close()
+		r.App.Meaning.Close()
 		b := interruptible{r.Node, make(chan func(), 2)}
-		other := r.NewServices(b).Meaning
+		other := r.NewApp(b).Meaning
 		r.Pass(time.Second)
 		r.server.take()
 		(<-b.interrupt)()
@@ -219,13 +219,13 @@ func TestWordsDecideWhileTheServerFails(t *testing.T) {
 				if ok := Do[protocol.TestEmbeddingsOK](r.admin, "test_embeddings", settings); ok.Failure == "" && !ok.Slow {
 					t.Errorf("the test passes: %+v", ok)
 				}
-				if r.Services.Meaning.Warning() == "" {
+				if r.App.Meaning.Warning() == "" {
 					t.Error("the operator gets no warning")
 				}
 				r.put("", protocol.Article{Title: "New", Text: "Text"})
 				r.server.set(fault{})
 				r.Pass(time.Minute)
-				if r.Services.Meaning.Warning() != "" {
+				if r.App.Meaning.Warning() != "" {
 					t.Error("the warning stays after the recovery")
 				}
 				r.hasState("ready", 4)

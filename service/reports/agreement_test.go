@@ -77,7 +77,7 @@ func (m *morning) listed(q protocol.List) uint64 {
 // displayed returns today's service level on a wall display.
 func (m *morning) displayed(queues ...string) protocol.Share {
 	m.T.Helper()
-	ok, refused := (&reports.Displays{Env: m.Services.Env}).Show(m.T.Context(), demo.People[2].ID, queues)
+	ok, refused := (&reports.Displays{Env: m.App.Env}).Show(m.T.Context(), demo.People[2].ID, queues)
 	if refused != nil {
 		m.T.Fatal(refused)
 	}

@@ -99,7 +99,7 @@ func TestAShortPageHasTheDurationsOfALongOne(t *testing.T) {
 			r.Pass(time.Duration(1+n) * time.Second)
 			Do[protocol.Empty](r.Visitor(byte(1+n)), "end", conv)
 		}
-		large := r.NewServices(manyGroups{r.Node})
+		large := r.NewApp(manyGroups{r.Node})
 		for sort, first := range map[string]string{"": "c", "waiting": "a", "handling": "c"} {
 			q := protocol.Reports{
 				Metrics: []string{"waiting", "handling"}, By: "attribute", Attribute: "reason",

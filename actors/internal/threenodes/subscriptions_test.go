@@ -18,12 +18,12 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
-	"parley/gateway"
 	"parley/gateway/live"
 	"parley/gateway/live/livetest"
 	"parley/gateway/protocol"
 	"parley/internal/randtest"
 	"parley/internal/testlevel"
+	"parley/node/app"
 	"parley/service"
 )
 
@@ -73,9 +73,11 @@ func TestSubscriptionsEqualTheirQueries(t *testing.T) {
 		threenodes.Run(t, threenodes.Options{Shards: 4, Seed: seed, Indexes: true}, func(cluster *threenodes.Cluster) {
 			c := &subscribedCentre{Node: cluster.Nodes[0], dice: rand.New(rand.NewPCG(seed, 1))}
 			c.Seed(people)
-			g := gateway.New(gateway.Options{Backend: c.Actors, Now: time.Now, Rand: randtest.New(1)})
-			defer g.Close(context.Background())
-			c.env = g.Service().Env
+			product := app.New(app.Options{
+				Backend: c.Actors, Senders: app.NewSenders(app.SenderOptions{}), Now: time.Now, Rand: randtest.New(1),
+			})
+			defer product.Close(context.Background())
+			c.env = product.Env
 			registry := live.New(c.env, nil)
 			defer registry.Close()
 			c.populate()

@@ -12,9 +12,10 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -26,7 +27,7 @@ func appCode(secret string) string {
 }
 
 func TestSecondFactor(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		ana, admin := r.as(service.Agent), r.as(service.Administrator)
 		login := func(setup, code string) answer {
@@ -66,7 +67,7 @@ func TestSecondFactor(t *testing.T) {
 }
 
 func TestARequiredSecondFactorIsReplacedButNotRemoved(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		ana, admin := r.as(service.Agent), r.as(service.Administrator)
 		must[protocol.Empty](t, r.call(admin, "put_sign_in", protocol.SignInSettings{SecondFactorRoles: []string{"agent"}}))
@@ -90,8 +91,8 @@ func TestARequiredSecondFactorIsReplacedButNotRemoved(t *testing.T) {
 }
 
 func TestTheSenderOfSignInLinksNeedsMoreThanConfigEdit(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t, func(o *gateway.Options) {
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRig(t, func(o *app.Options) {
 			o.Mail.Connect = func(context.Context, id.ID, *protocol.ConnectMail) (*centre.Mailbox, *protocol.Error) {
 				return &centre.Mailbox{Id: gatewaytest.Inbox.Bytes()}, nil
 			}
@@ -114,9 +115,9 @@ func TestTheSenderOfSignInLinksNeedsMoreThanConfigEdit(t *testing.T) {
 }
 
 func TestPasswordReset(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		links := make(chan string, 10)
-		r := newRig(t, func(o *gateway.Options) {
+		r := newRig(t, func(o *app.Options) {
 			o.Mail.PasswordReset = func(_ context.Context, _ id.ID, _ *centre.Agent, link, _ string) *protocol.MailFinding {
 				links <- strings.TrimPrefix(link, "/login/reset#")
 				return nil
@@ -129,10 +130,10 @@ func TestPasswordReset(t *testing.T) {
 		refusedWith(t, forgot("ana"), "mail_off")
 		ana, admin, conf := r.as(service.Agent), r.as(service.Administrator), gatewaytest.People()[0]
 		conf.Email = "ana@example.org"
-		r.backend.Put(conf)
-		adam := proto.CloneOf(r.backend.Config().Agent(gatewaytest.Adam)) // an administrator without a second factor gets no link
+		r.Node.Put(conf)
+		adam := proto.CloneOf(r.Node.Config().Agent(gatewaytest.Adam)) // an administrator without a second factor gets no link
 		adam.Email = "adam@example.org"
-		r.backend.Put(adam)
+		r.Node.Put(adam)
 		must[protocol.Empty](t, r.call(admin, "set_password", protocol.SetPassword{Password: goodPassword}))
 		must[protocol.VersionOK](t, r.call(admin, "put_mail", []byte(`{"inbox":"`+inbox+`","smtp":{"host":"mail.test","port":465,"from":"help@example.org"}}`)))
 		must[protocol.VersionOK](t, r.call(admin, "put_settings", []byte(`{"name":"Shop","invitation_inbox":"`+inbox+`"}`)))
@@ -165,17 +166,17 @@ func TestPasswordReset(t *testing.T) {
 		must[protocol.Empty](t, forgot("ana"))
 		link, left := <-links, proto.CloneOf(conf)
 		left.Deactivated = true
-		r.backend.Put(left)
-		r.backend.Put(conf)
+		r.Node.Put(left)
+		r.Node.Put(conf)
 		refusedWith(t, reset(link, goodPassword), "link_invalid")
 
 		must[protocol.Empty](t, forgot(" Ana@example.org "))
 		link, conf = <-links, proto.CloneOf(conf)
 		conf.Email = "new@example.org"
-		r.backend.Put(conf)
+		r.Node.Put(conf)
 		refusedWith(t, reset(link, goodPassword), "link_invalid")
 
-		r.backend.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bo", Login: "bo", Role: centre.Role_AGENT, Email: conf.Email})
+		r.Node.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bo", Login: "bo", Role: centre.Role_AGENT, Email: conf.Email})
 		must[protocol.Empty](t, r.call(admin, "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: goodPassword}))
 		must[protocol.Empty](t, forgot(conf.Email))
 		if synctest.Wait(); len(links) != 0 {
@@ -185,7 +186,7 @@ func TestPasswordReset(t *testing.T) {
 }
 
 func TestSignInSettingsAcceptPastedValues(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		s := r.settings
 		s.Issuer, s.ClientID, s.Domain = ssoIssuer+"/.well-known/openid-configuration ", " parley ", "example.org "

@@ -12,6 +12,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 	"parley/service/commands"
 )
@@ -31,14 +32,14 @@ func (a answer) detail(name string) any {
 
 // A key with one permission can use the commands of that permission, and every other refusal names what is missing.
 func TestEachPermissionAllowsItsCommandsOnly(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWithLists(t)
 		for n, p := range service.Permissions {
 			if p.Personal {
 				continue
 			}
 			_, bot := r.program(t, protocol.CreateAPIKey{Name: p.Name, Role: p.Role.String(), Permissions: []string{p.Name}})
-			conv := id.Format(id.Conversation, r.backend.Begin(id.ID{1: 9, 15: byte(n)}, "Cy", "Hello"))
+			conv := id.Format(id.Conversation, r.Node.Begin(id.ID{1: 9, 15: byte(n)}, "Cy", "Hello"))
 			contact := id.Format(id.Contact, id.ID{1: 9, 15: byte(n)})
 			for _, c := range commands.Reference.All {
 				if c.Kind == service.Session || c.Or == p { // the test below has the second uses of commands
@@ -60,12 +61,12 @@ func TestEachPermissionAllowsItsCommandsOnly(t *testing.T) {
 }
 
 func TestTheBodyDecidesWhichPermissionIsNeeded(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWithLists(t)
-		conv, contact := id.Format(id.Conversation, r.backend.Begin(id.ID{1: 9}, "Cy", "Hello")), id.Format(id.Contact, id.ID{1: 9})
+		conv, contact := id.Format(id.Conversation, r.Node.Begin(id.ID{1: 9}, "Cy", "Hello")), id.Format(id.Contact, id.ID{1: 9})
 		ana := id.Format(id.Agent, gatewaytest.Ana)
-		r.backend.Connect(gatewaytest.Ana)
-		r.backend.Agent(gatewaytest.Ana, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: agt.Presence_NOT_ACCEPTING}}})
+		r.Node.Connect(gatewaytest.Ana)
+		r.Node.Agent(gatewaytest.Ana, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: agt.Presence_NOT_ACCEPTING}}})
 		for _, test := range []struct {
 			has, cmd    string
 			body        any
@@ -101,16 +102,16 @@ func TestTheBodyDecidesWhichPermissionIsNeeded(t *testing.T) {
 }
 
 func TestAKeyReachesItsQueuesOnly(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWithLists(t)
 		admin, support := r.as(service.Administrator), id.Format(id.Queue, gatewaytest.Queue)
 		must[protocol.VersionOK](t, r.call(admin, "put_settings", protocol.PutSettings{Settings: protocol.Settings{OpenConversations: new(true)}}))
 		sales := must[protocol.VersionOK](t, r.call(admin, "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}})).ID
 		must[protocol.VersionOK](t, r.call(admin, "put_member", protocol.PutMember{Queue: sales, Agent: id.Format(id.Agent, gatewaytest.Bo)}))
 		_, bot := r.program(t, protocol.CreateAPIKey{Name: "Sales desk", Role: "supervisor", Queues: []string{sales}})
-		hidden := r.backend.Begin(id.ID{1: 9}, "Cy", "Hello")
+		hidden := r.Node.Begin(id.ID{1: 9}, "Cy", "Hello")
 		conv, contact := id.Format(id.Conversation, hidden), id.Format(id.Contact, id.ID{1: 9})
-		before := r.backend.Conversation(hidden).Seq
+		before := r.Node.Conversation(hidden).Seq
 		for _, c := range commands.Reference.All {
 			body := bodyOf(c.Name, conv, contact)
 			raw, _ := json.Marshal(body)
@@ -123,7 +124,7 @@ func TestAKeyReachesItsQueuesOnly(t *testing.T) {
 				t.Errorf("%s in another queue: %s", c.Name, a.body)
 			}
 		}
-		if after := r.backend.Conversation(hidden).Seq; after != before {
+		if after := r.Node.Conversation(hidden).Seq; after != before {
 			t.Errorf("the conversation went from seq %d to %d", before, after)
 		}
 		for cmd, body := range map[string]any{"list": protocol.List{}, "search": protocol.Search{Query: "hello"}, "contacts": protocol.FindContacts{}} {
@@ -163,7 +164,7 @@ func TestTheBoardNamesAProgramThatClosedAQueue(t *testing.T) {
 }
 
 func TestErrorsNameTheMistakesOfScripts(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		_, bot := r.program(t, protocol.CreateAPIKey{Name: "Script", Role: "administrator"})
 		conv := `{"conv":"` + must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv + `",`

@@ -17,6 +17,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/node/nodetest"
 )
 
 // The commands of docs/integrate/api.md, as they stand there, lead from a centre that has only its administrator to an answered ticket.
@@ -38,11 +39,11 @@ func TestTheCallsOfTheAPIPage(t *testing.T) {
 	}
 	script += `curl -s "$URL/api/v1/view" -H "$AUTH" -d '{"conv":"'"$CONV"'"}' >&2`
 
-	n := gatewaytest.Start(t, gatewaytest.Options{Seed: func(context.Context, *actornode.Node) error { return nil }})
-	n.Put(&centre.Agent{Id: gatewaytest.Adam.Bytes(), Name: "Adam", Login: "adam", Role: centre.Role_ADMINISTRATOR})
-	r := newRigOn(t, n)
-	link := must[protocol.LinkOK](t, r.call("Bearer "+n.Token(gatewaytest.Adam, 0, time.Hour), "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Adam)}))
-	server := httptest.NewServer(r.gateway)
+	empty := gatewaytest.Options{Seed: func(context.Context, *actornode.Node) error { return nil }}
+	r := newRigWith(t, nodetest.Options{Node: empty})
+	r.Put(&centre.Agent{Id: gatewaytest.Adam.Bytes(), Name: "Adam", Login: "adam", Role: centre.Role_ADMINISTRATOR})
+	link := must[protocol.LinkOK](t, r.call("Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Adam)}))
+	server := httptest.NewServer(r.App.Gateway)
 	defer server.Close()
 
 	var view strings.Builder
@@ -78,8 +79,8 @@ func TestTheProgramOfTheGoClientPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := newRig(t)
-	key := must[protocol.CreateAPIKeyOK](t, r.call("Bearer "+r.backend.Token(gatewaytest.Adam, 0, time.Hour), "create_api_key", protocol.CreateAPIKey{Name: "Orders", Role: "agent"}))
-	server := httptest.NewServer(r.gateway)
+	key := must[protocol.CreateAPIKeyOK](t, r.call("Bearer "+r.Node.Token(gatewaytest.Adam, 0, time.Hour), "create_api_key", protocol.CreateAPIKey{Name: "Orders", Role: "agent"}))
+	server := httptest.NewServer(r.App.Gateway)
 	defer server.Close()
 
 	// The checksums of the clone save the questions to the checksum database.

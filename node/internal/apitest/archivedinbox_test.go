@@ -55,7 +55,7 @@ func TestArchivedInbox(t *testing.T) {
 		expect("", customer(1), "history", object{"conv": open.Conv})
 		expect("inbox_archived", admin, "put_mail", receiveMail)
 		module := httptest.NewRecorder()
-		h.gateway.ServeHTTP(module, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key, nil))
+		h.node.App.Gateway.ServeHTTP(module, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key, nil))
 		if got := module.Body.String(); !strings.Contains(got, "is archived") || strings.Contains(got, "export") {
 			t.Errorf("the loader gets %s", got)
 		}

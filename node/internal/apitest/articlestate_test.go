@@ -9,12 +9,13 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
 // Each way out has the marker of an article only if its readers may see the state of that article.
 func TestWhoReadsWhichArticles(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		boss, agent := r.as(service.Supervisor), r.as(service.Agent)
 		key := func(permissions ...string) string {

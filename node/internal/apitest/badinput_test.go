@@ -357,7 +357,7 @@ func wrongPassword(h *testCentre) func() string {
 }
 
 func (h *testCentre) counter(name string) float64 {
-	all, err := h.registry.Gather()
+	all, err := h.node.Registry.Gather()
 	h.ok(err)
 	for _, f := range all {
 		if f.GetName() == name {

@@ -14,6 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -68,7 +69,7 @@ func TestCustomersReadOnlyPublicNames(t *testing.T) {
 		}
 		page := func(path string) string {
 			w := httptest.NewRecorder()
-			h.gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test"+path, nil))
+			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test"+path, nil))
 			return w.Body.String()
 		}
 		contact := done[protocol.RowOK](admin, "view", of).Row.Contact
@@ -98,10 +99,8 @@ func TestCustomersReadOnlyPublicNames(t *testing.T) {
 
 // A node of the earlier release would send the variable to customers as it is.
 func TestTheVariableOfTheInboxWaitsForTheCluster(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		n := gatewaytest.Start(t, gatewaytest.Options{ClusterVersion: 4})
-		r := newRigOn(t, n)
-		r.backend = n
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRigWith(t, nodetest.Options{Node: gatewaytest.Options{ClusterVersion: 4}})
 		for text, want := range map[string]string{"{{queue.name}}": "", "{{ Inbox.Name }}": "cluster_version"} {
 			rule := protocol.Rule{Name: text, On: "assigned", Actions: []protocol.Action{{Do: "reply", Value: text}}}
 			if a := r.call(r.as(service.Administrator), "put_rule", rule); a.code() != want {
@@ -112,7 +111,7 @@ func TestTheVariableOfTheInboxWaitsForTheCluster(t *testing.T) {
 }
 
 func TestAgentsFindTheArticlesOfAnInbox(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		admin, own := r.as(service.Administrator), id.Format(id.Inbox, gatewaytest.Inbox)
 		other := must[protocol.ConfigOK](t, r.call(admin, "config", protocol.Empty{})).Inboxes[0]

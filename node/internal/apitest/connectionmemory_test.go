@@ -31,10 +31,10 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/que"
 	"parley/engine/report"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/node/app"
 	"parley/service/backend"
 )
 
@@ -149,8 +149,8 @@ func (b *idleBackend) Subscribe(ref id.Ref, sink actors.Sink) func() {
 // weigh opens this many connections and returns the memory that each one uses.
 func weigh(t *testing.T, role string, n int) (heap, stacks int64) {
 	t.Helper()
-	r := newRigOn(t, newIdle(role, n), func(o *gateway.Options) {
-		o.Limits = gateway.DefaultLimits()
+	r := newRig(t, func(o *app.Options) {
+		o.Backend = newIdle(role, n)
 		o.Limits.Ping, o.Limits.Dead, o.Limits.Connections = time.Hour, 2*time.Hour, n
 		o.Limits.Hello = time.Minute
 	})
@@ -158,7 +158,7 @@ func weigh(t *testing.T, role string, n int) (heap, stacks int64) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := &http.Server{Handler: r.gateway, ReadHeaderTimeout: 5 * time.Second, MaxHeaderBytes: 16 << 10}
+	server := &http.Server{Handler: r.App.Gateway, ReadHeaderTimeout: 5 * time.Second, MaxHeaderBytes: 16 << 10}
 	go server.Serve(listener)
 	t.Cleanup(func() { _ = server.Close() })
 
@@ -191,10 +191,9 @@ func weigh(t *testing.T, role string, n int) (heap, stacks int64) {
 // BenchmarkASignOfLife measures a ping of client and server on a real socket: go test -run '^$' -bench SignOfLife ./gateway. A
 // page that only listens sends one every 15 s.
 func BenchmarkASignOfLife(b *testing.B) {
-	r := newRig(b, func(o *gateway.Options) {
-		o.Limits = gateway.DefaultLimits()
+	r := newRig(b, func(o *app.Options) {
 	})
-	server := httptest.NewServer(r.gateway)
+	server := httptest.NewServer(r.App.Gateway)
 	defer server.Close()
 	c, err := weightDial(server.Listener.Addr().String(), `{"id":1,"cmd":"hello","body":{"role":"customer","inbox":"`+inbox+`","secret":"`+gatewaytest.Secret(1)+`"}}`)
 	if err != nil {

@@ -101,7 +101,7 @@ func (h *hrCentre) supportStep(random *rand.Rand, c, other *modelCustomer) {
 			h.t.Fatalf("edit_contact of %+v: %s", *c, a.body)
 		}
 	case step == 7 && !c.merged && !other.merged && len(other.entered) > 0: // as release 0.3.0 allowed it
-		h.backend.Do(event.Agent(gatewaytest.Ana), her, &ctc.Command{Body: &ctc.Command_Merge{Merge: &ctc.Merge{Contact: with.ID.Bytes()}}})
+		h.Node.Do(event.Agent(gatewaytest.Ana), her, &ctc.Command{Body: &ctc.Command_Merge{Merge: &ctc.Merge{Contact: with.ID.Bytes()}}})
 		c.merged, other.merged = true, true
 	case step == 8 && c.merged:
 		h.ask(who, "separate_contacts", protocol.SeparateContacts{Contact: her.String(), From: with.String()})
@@ -123,12 +123,12 @@ func (h *hrCentre) foreignDetails(all []*modelCustomer) (details string) {
 		if !c.foreign() {
 			continue
 		}
-		m, err := h.backend.View(h.t.Context(), h.record(c.address))
+		m, err := h.Node.View(h.t.Context(), h.record(c.address))
 		if err != nil {
 			h.t.Fatal(err)
 		}
 		hr, _ := id.Parse(id.Conversation, c.hr)
-		record, ticket := m.(*ctc.View), h.backend.Conversation(hr)
+		record, ticket := m.(*ctc.View), h.Node.Conversation(hr)
 		details += fmt.Sprintln(record.Name, record.Email, ticket.Name, ticket.Email)
 	}
 	return details

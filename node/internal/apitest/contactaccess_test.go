@@ -18,6 +18,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 	"parley/service/integrations"
 )
@@ -37,19 +38,17 @@ func withHR(t *testing.T, f func(h *hrCentre)) { withHRAt(t, 4, f) }
 
 // withHRAt is withHR at another cluster version; 0 is the newest.
 func withHRAt(t *testing.T, version uint32, f func(h *hrCentre)) {
-	bubble(t, func(t *testing.T) { f(newHRCentre(t, version)) })
+	nodetest.Bubble(t, func(t *testing.T) { f(newHRCentre(t, version)) })
 }
 
 func newHRCentre(t *testing.T, version uint32) *hrCentre {
-	n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, ClusterVersion: version})
-	r := newRigOn(t, n)
-	r.backend = n
+	r := newRigWith(t, nodetest.Options{Node: gatewaytest.Options{Lists: true, ClusterVersion: version}})
 	r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: hrQueue.Bytes(), Name: "HR", Pool: gatewaytest.Pool.Bytes()}}})
 	r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
 		Id: hrInbox.Bytes(), Name: "HR", Queue: hrQueue.Bytes(), Anonymous: true, Style: centre.Style_LIVE_RETURN}}})
 	bo := gatewaytest.People()[1]
 	bo.Queues[0].Queue = hrQueue.Bytes()
-	r.backend.Put(bo)
+	r.Node.Put(bo)
 	h := &hrCentre{rig: r, t: t, admin: r.as(service.Administrator), agent: r.as(service.Agent)}
 	_, h.apiKey = r.program(t, protocol.CreateAPIKey{Name: "Orders", Role: "agent", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}})
 	_, h.createOnly = r.program(t, protocol.CreateAPIKey{Name: "Form", Role: "agent", Permissions: []string{"conversation.create"}})
@@ -77,14 +76,14 @@ func (h *hrCentre) expect(code, who, cmd string, body any) {
 }
 
 func (h *hrCentre) record(address string) id.Ref {
-	return id.Ref{Kind: id.Contact, ID: contact.ByEmail(h.backend.Derive, address)}
+	return id.Ref{Kind: id.Contact, ID: contact.ByEmail(h.Node.Derive, address)}
 }
 
-func (h *hrCentre) newKey() id.ID { return h.backend.Derive("key", []byte(h.key())) }
+func (h *hrCentre) newKey() id.ID { return h.Node.Derive("key", []byte(h.key())) }
 
 func (h *hrCentre) sender(inbox id.ID, address string) *integrations.Sender {
 	h.t.Helper()
-	s, err := h.gateway.Service().Integrations.Sender(h.t.Context(), integrations.Envelope{Inbox: inbox, Address: address})
+	s, err := h.App.Integrations.Sender(h.t.Context(), integrations.Envelope{Inbox: inbox, Address: address})
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -111,7 +110,7 @@ func (h *hrCentre) ticket(who string, b protocol.Ticket) string {
 func (h *hrCentre) pick(c string) {
 	h.t.Helper()
 	synctest.Wait()
-	h.backend.Connect(gatewaytest.Ana) // without a page, the connection ends when time passes
+	h.Node.Connect(gatewaytest.Ana) // without a page, the connection ends when time passes
 	must[protocol.Empty](h.t, h.call(h.agent, "pick", protocol.OfConv{Conv: c}))
 }
 
@@ -229,7 +228,7 @@ func TestAnEnteredAddressOfAnotherRecordCannotBeBanned(t *testing.T) {
 func TestACardWithoutItsEarlierConversationsStaysProtected(t *testing.T) {
 	withHR(t, func(h *hrCentre) {
 		const imported = "ida@example.org"
-		h.backend.Do(event.System, h.record(imported), &ctc.Command{Body: &ctc.Command_Import{Import: &ctc.Import{Name: "Ida", Email: imported}}})
+		h.Node.Do(event.System, h.record(imported), &ctc.Command{Body: &ctc.Command_Import{Import: &ctc.Import{Name: "Ida", Email: imported}}})
 		h.mail(hrInbox, eva, "Eva", nil)
 		h.ticket(h.apiKey, protocol.Ticket{Email: imported})
 		for range 200 { // as many as a card lists
@@ -246,7 +245,7 @@ func TestACardWithoutItsEarlierConversationsStaysProtected(t *testing.T) {
 func (h *hrCentre) releasedTicket(address string) string {
 	done := make(chan actors.Answer, 1)
 	create := &ctc.CreateTicket{Inbox: gatewaytest.Inbox.Bytes(), Ticket: &conv.CreateTicket{Subject: "Call", Text: "Hello", Email: address}}
-	h.backend.Ask(actors.Ask{Target: h.record(address), By: event.Agent(gatewaytest.Ana), Key: h.newKey(),
+	h.Node.Ask(actors.Ask{Target: h.record(address), By: event.Agent(gatewaytest.Ana), Key: h.newKey(),
 		Body: &ctc.Command{Body: &ctc.Command_CreateTicket{CreateTicket: create}}, Done: func(a actors.Answer) { done <- a }})
 	return id.Format(id.Conversation, id.FromBytes((<-done).Reply.(*ctc.Reply).Conversation))
 }
@@ -323,7 +322,7 @@ func TestATicketGivesTheSameAccessAfterAMove(t *testing.T) {
 				h.t.Fatalf("the import: %+v", result)
 			}
 		}
-		moved.backend.Connect(gatewaytest.Ana)
+		moved.Node.Connect(gatewaytest.Ana)
 		ana := id.Format(id.Agent, gatewaytest.Ana)
 		moved.expect("", moved.admin, "assign", protocol.Assign{Conv: continued, Agent: ana, Forced: true})
 		moved.expect("", moved.agent, "set_status", protocol.SetStatus{Conv: continued, Status: "open"})

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -45,7 +46,7 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 func TestF31AnInboxLimitsNewConversations(t *testing.T) {
 	for setting, limits := range map[string]protocol.InboxConfig{"address_starts": {AddressStarts: ptr(2)}, "inbox_starts": {InboxStarts: ptr(2)}, "visitor_starts": {VisitorStarts: ptr(4)}} {
 		t.Run(setting, func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				limits.ID, limits.Name, limits.Style, limits.Queue, limits.Anonymous = inbox, "Shop", "messaging", id.Format(id.Queue, gatewaytest.Queue), true
 				version := must[protocol.ConfigOK](t, r.call(r.as(service.Administrator), "config", protocol.Empty{})).Version

@@ -112,7 +112,7 @@ func TestWallDisplayHasTheRatingsOfTheLastHour(t *testing.T) {
 	withLists(t, func(r *rig) {
 		for n, score := range []string{"bad", "good"} {
 			time.Sleep(61 * time.Minute)
-			r.backend.Connect(gatewaytest.Ana)
+			r.Node.Connect(gatewaytest.Ana)
 			customer := visitor(byte(n + 1))
 			c := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
 			must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: c}))

@@ -27,7 +27,7 @@ func convsOf(rows []protocol.Row) (convs []string) {
 
 func (h *hrCentre) isErased(conversation string) bool {
 	c, _ := id.Parse(id.Conversation, conversation)
-	return h.backend.Conversation(c).ErasedAt != 0
+	return h.Node.Conversation(c).ErasedAt != 0
 }
 
 // enterEverywhere returns a ticket for each way in which Support can get one for an address.
@@ -62,7 +62,7 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 			signIn := &ctc.SignIn{
 				Browser: her.ID.Bytes(), Token: []byte("token"), ValidMs: 60_000, Email: eva, SiteId: "7",
 			}
-			h.backend.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
+			h.Node.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
 			return her.String()
 		},
 		"she was imported under another id": func(h *hrCentre) string {
@@ -70,9 +70,9 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 			addresses := []*ctc.Address{{Channel: conv.Channel_EMAIL, Id: eva}}
 			identified := &ctc.Identified{Addresses: addresses}
 			imported := &ctc.Import{Name: "Eva", Email: "new@example.org", Identified: identified}
-			h.backend.Do(event.System, her, &ctc.Command{Body: &ctc.Command_Import{Import: imported}})
+			h.Node.Do(event.System, her, &ctc.Command{Body: &ctc.Command_Import{Import: imported}})
 			joined := &ctc.Import{Into: her.ID.Bytes()}
-			h.backend.Do(event.System, h.record(eva), &ctc.Command{Body: &ctc.Command_Import{Import: joined}})
+			h.Node.Do(event.System, h.record(eva), &ctc.Command{Body: &ctc.Command_Import{Import: joined}})
 			return her.String()
 		},
 	}
@@ -99,7 +99,7 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 							i, found, exported, erased, want)
 					}
 					record, _ := id.Parse(id.Contact, h.contactOf(ticket))
-					if ticket != mistyped && h.backend.Keeps(id.Ref{Kind: id.Contact, ID: record}, eva) {
+					if ticket != mistyped && h.Node.Keeps(id.Ref{Kind: id.Contact, ID: record}, eva) {
 						t.Errorf("the record of ticket %d keeps her address", i)
 					}
 				}
@@ -226,7 +226,7 @@ func TestTheTicketsOfEachSignedAddressAreExportedAndErased(t *testing.T) {
 		want := map[string]bool{h.mail(hrInbox, writes, "Eva", nil): false} // that record is a customer of its own
 		for _, address := range []string{eva, writes, married} {
 			signIn := &ctc.SignIn{Browser: her.ID.Bytes(), Token: []byte(address), ValidMs: 60_000, Email: address}
-			h.backend.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
+			h.Node.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
 			want[h.ticket(h.apiKey, protocol.Ticket{Email: address})] = true
 			want[h.ticket(h.admin, protocol.Ticket{Email: address})] = address != writes
 			time.Sleep(time.Second)

@@ -5,9 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/gateway"
 	"parley/gateway/protocol"
-	"parley/internal/randtest"
 )
 
 func TestAClosingGatewayAnswersAWaitingReaderOfEvents(t *testing.T) {
@@ -15,18 +13,17 @@ func TestAClosingGatewayAnswersAWaitingReaderOfEvents(t *testing.T) {
 		h.pass(time.Second) // the feeds begin
 		key := protocol.CreateAPIKey{Name: "Reader", Role: "supervisor", Permissions: []string{"event.read"}}
 		token := done[protocol.CreateAPIKeyOK](h.agent(3), "create_api_key", key).Token
-		g := gateway.New(gateway.Options{Backend: h.node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(6), NextChange: h.node.Feed.NextChange})
 		answered, began := make(chan answer), time.Now()
 		go func() {
 			body := protocol.ReadEvents{Types: []string{"conversation.started"}, WaitMs: 30_000}
-			answered <- (&testCentre{t: h.t, gateway: g}).rest("events", body, "", "Bearer "+token)
+			answered <- h.rest("events", body, "", "Bearer "+token)
 		}()
 		select {
 		case a := <-answered:
 			h.t.Errorf("the reader has not waited: %s", a.body)
-			g.Close(h.t.Context())
+			h.node.App.Close()
 		case <-time.After(2 * time.Second):
-			g.Close(h.t.Context())
+			h.node.App.Close()
 			if a := <-answered; a.status != http.StatusOK || time.Since(began) > 3*time.Second {
 				h.t.Errorf("after %v: %s", time.Since(began), a.body)
 			}

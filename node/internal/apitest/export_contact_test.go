@@ -14,6 +14,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -29,19 +30,19 @@ func exportedTexts(d protocol.CustomerData) (all []string) {
 
 // A card lists 200 conversations. The export has all, and counts those that are erased or that the supervisor may not read.
 func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		supervisor, admin := r.as(service.Supervisor), r.as(service.Administrator)
 		contact := id.Ref{Kind: id.Contact, ID: id.ID{1: 9}}
 		begin := func(n byte, text string) id.Ref { // past the gateway, which limits starts
 			start := &ctc.Start{Key: id.ID{1: 1, 15: n}.Bytes(), Inbox: gatewaytest.Inbox.Bytes(), Message: &conv.Post{Text: text}}
-			reply, _ := r.backend.Do(event.Customer(contact.ID), contact, &ctc.Command{Body: &ctc.Command_Start{Start: start}}).(*ctc.Reply)
+			reply, _ := r.Node.Do(event.Customer(contact.ID), contact, &ctc.Command{Body: &ctc.Command_Start{Start: start}}).(*ctc.Reply)
 			return id.Ref{Kind: id.Conversation, ID: id.FromBytes(reply.GetConversation())}
 		}
 		var all []protocol.OfConv
 		for n := range byte(202) {
 			c := begin(n, "Hello")
-			r.backend.Do(event.Customer(contact.ID), c, &conv.Command{Body: &conv.Command_End{End: &conv.End{}}})
+			r.Node.Do(event.Customer(contact.ID), c, &conv.Command{Body: &conv.Command_End{End: &conv.End{}}})
 			all = append(all, protocol.OfConv{Conv: id.Format(id.Conversation, c.ID)})
 			time.Sleep(100 * time.Millisecond) // until the contact knows of the end
 		}
@@ -52,7 +53,7 @@ func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
 		}
 
 		sofia := protocol.PutAgent{AgentConfig: protocol.AgentConfig{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia", Role: "supervisor", Access: new("own_queues")}}
-		sofia.Expect = r.backend.Config().Version
+		sofia.Expect = r.Node.Config().Version
 		must[protocol.VersionOK](t, r.call(admin, "put_agent", sofia))
 		if a := r.call(supervisor, "export_contact", export); a.code() != protocol.NotFound {
 			t.Errorf("a customer of another queue: %.200s", a.body)

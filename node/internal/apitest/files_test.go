@@ -6,8 +6,9 @@ import (
 	"testing"
 
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/protocol"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -17,7 +18,7 @@ func (r *rig) download(who, conv, hash string) answer {
 
 // A customer who knows only the hash of a file can neither read nor send it, nor find out whether it exists.
 func TestFilesHaveThePermissionsOfTheirMessages(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		customer, agent := visitor(1), r.as(service.Agent)
 		conv := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
@@ -31,8 +32,8 @@ func TestFilesHaveThePermissionsOfTheirMessages(t *testing.T) {
 
 		ask := func(f protocol.File) (get, send answer, reads int) {
 			f.Name = "x"
-			before := r.backend.Reads()
-			return r.download(customer, conv, f.Hash), r.call(customer, "send", protocol.Send{Conv: conv, Files: []protocol.File{f}}), r.backend.Reads() - before
+			before := r.Node.Reads()
+			return r.download(customer, conv, f.Hash), r.call(customer, "send", protocol.Send{Conv: conv, Files: []protocol.File{f}}), r.Node.Reads() - before
 		}
 		get, send, _ := ask(unknown)
 		if get.code() != protocol.NotFound || send.code() != protocol.FileGone {
@@ -68,9 +69,9 @@ func TestFilesHaveThePermissionsOfTheirMessages(t *testing.T) {
 
 // During an upgrade a message can contain a file that an older gateway stored without a receipt. Files of notes stay hidden.
 func TestFilesThatAnOlderGatewayTook(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		upgrading := true
-		r := newRig(t, func(o *gateway.Options) { o.Upgrading = func() bool { return upgrading } })
+		r := newRig(t, func(o *app.Options) { o.Upgrading = func() bool { return upgrading } })
 		customer, agent := visitor(1), r.as(service.Agent)
 		conv := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
 		c, err := id.Parse(id.Conversation, conv)
@@ -79,7 +80,7 @@ func TestFilesThatAnOlderGatewayTook(t *testing.T) {
 		}
 		take := func(text string) protocol.File {
 			t.Helper()
-			hash, _, err := r.backend.Files().Put(c, strings.NewReader(text), 100)
+			hash, _, err := r.Node.Files().Put(c, strings.NewReader(text), 100)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -107,9 +108,8 @@ func TestFilesThatAnOlderGatewayTook(t *testing.T) {
 
 // Files that are uploaded but not sent are limited for each conversation and address. Sending them frees the space.
 func TestUnsentFilesAreLimited(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t, func(o *gateway.Options) {
-			o.Limits = gateway.DefaultLimits()
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRig(t, func(o *app.Options) {
 			o.Limits.FileBytes, o.Limits.Files = 64<<10, 2 // so a conversation can have two, an address eight
 		})
 		begin := func(who string) string {

@@ -99,7 +99,7 @@ func TestAMergedCustomerIsFoundByEachAddress(t *testing.T) {
 		})
 		ana := gatewaytest.People()[0]
 		ana.CustomRole = role.Bytes()
-		h.backend.Put(ana)
+		h.Node.Put(ana)
 		h.expectFound(h.agent, "Falk", "Tom Falk")
 		h.expectFound(h.agent, c.Query, "")
 		if rows := must[protocol.ListOK](h.t, h.ask(h.agent, "list", protocol.List{Text: "home"})).Rows; len(rows) > 0 {

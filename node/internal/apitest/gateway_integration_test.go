@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -17,27 +16,22 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
-	"github.com/prometheus/client_golang/prometheus"
 
-	"parley/actors/actornode"
 	"parley/cluster/journal"
 	"parley/demo"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest/openapitest"
 	"parley/gateway/webpush"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 )
 
 // testCentre is a complete node with the demo's centre in a bubble: the real rules on a log in memory, and a gateway.
 type testCentre struct {
 	t            *testing.T
-	node         *gatewaytest.Node
-	gateway      *gateway.Gateway
-	registry     *prometheus.Registry
+	node         *nodetest.Rig
 	server       *http.Server
 	listener     *gatewaytest.Listener
 	pushServices *pushServices
@@ -46,8 +40,7 @@ type testCentre struct {
 	full         atomic.Bool   // whether the disk is full
 	keys         uint64
 	clients      []*wsClient
-	ends         []func()                // end the conversations that talk started
-	others       []func(context.Context) // close the other gateways
+	ends         []func() // end the conversations that talk started
 
 	mu struct {
 		sync.Mutex
@@ -63,8 +56,8 @@ func inCentre(t *testing.T, f func(h *testCentre)) {
 // inCentreWith is inCentre with the option to have the index of conversations.
 func inCentreWith(t *testing.T, lists bool, f func(h *testCentre)) {
 	t.Helper()
-	bubble(t, func(t *testing.T) {
-		h := &testCentre{t: t, lists: lists, registry: prometheus.NewRegistry(), pushServices: &pushServices{}, listener: gatewaytest.Listen()}
+	nodetest.Bubble(t, func(t *testing.T) {
+		h := &testCentre{t: t, lists: lists, pushServices: &pushServices{}, listener: gatewaytest.Listen()}
 		h.start()
 		defer h.stop()
 		f(h)
@@ -73,22 +66,26 @@ func inCentreWith(t *testing.T, lists bool, f func(h *testCentre)) {
 
 func (h *testCentre) start() {
 	h.t.Helper()
-	h.node = gatewaytest.Start(h.t, gatewaytest.Options{Watch: h.watch, Lists: h.lists, Handlers: gatewaytest.DiscardMail(),
-		Seed: func(ctx context.Context, n *actornode.Node) error { return demo.Seed(ctx, n) },
-		Journal: func(o *journal.Options) {
-			o.ReserveBytes = 1 << 20
-			o.FreeBytes = func() (int64, error) {
-				if h.full.Load() {
-					return o.ReserveBytes / 2, nil
-				}
-				return 1 << 40, nil
+	node := nodetest.DemoOptions()
+	node.Watch, node.Lists, node.Handlers = h.watch, h.lists, gatewaytest.DiscardMail()
+	node.Journal = func(o *journal.Options) {
+		o.ReserveBytes = 1 << 20
+		o.FreeBytes = func() (int64, error) {
+			if h.full.Load() {
+				return o.ReserveBytes / 2, nil
 			}
-		}})
-	h.gateway = gateway.New(gateway.Options{Backend: h.node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Registerer: h.registry, Version: "test", Mail: slowMail,
-		Logger:   slog.New(slog.NewTextHandler(h.t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
-		Outgoing: outgoingtest.Client(h.t, &h.outside),
-		Push:     gateway.Push{Subscribed: h.node.Subscribed, Services: webpush.ParseServices("*.push.test"), Client: &http.Client{Transport: h.pushServices}}})
-	h.server = &http.Server{Handler: h.gateway}
+			return 1 << 40, nil
+		}
+	}
+	h.node = nodetest.Start(h.t, nodetest.Options{Node: node, Outside: &h.outside, App: func(o *app.Options) {
+		o.Mail = slowMail
+		o.Push = app.Push{
+			Subscribed: o.Backend.(*gatewaytest.Node).Subscribed,
+			Services:   webpush.ParseServices("*.push.test"),
+			Client:     &http.Client{Transport: h.pushServices},
+		}
+	}})
+	h.server = &http.Server{Handler: h.node.App.Gateway}
 	go h.server.Serve(h.listener)
 }
 
@@ -96,14 +93,8 @@ func (h *testCentre) stop() {
 	for _, l := range h.clients {
 		_ = l.ws.Close()
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
-	defer cancel()
-	for _, end := range h.others {
-		end(ctx)
-	}
-	h.gateway.Close(ctx)
+	h.node.App.Close()
 	_ = h.server.Close()
-	h.node.Stop()
 }
 
 // pass lets time pass.
@@ -318,7 +309,7 @@ func (h *testCentre) endTalks() {
 // link creates a one-time link for a person of the demo.
 func (h *testCentre) link(person int) string {
 	h.t.Helper()
-	link, err := h.gateway.IssueLink(h.t.Context(), demo.People[person].ID, time.Hour, false)
+	link, err := h.node.App.IssueLink(h.t.Context(), demo.People[person].ID, time.Hour, false)
 	h.ok(err)
 	return link
 }
@@ -361,6 +352,6 @@ func (h *testCentre) rest(cmd string, body any, origin, authorization string) an
 	if authorization != "" {
 		req.Header.Set("Authorization", authorization)
 	}
-	w := openapitest.Serve(h.t, h.gateway, req)
+	w := openapitest.Serve(h.t, h.node.App.Gateway, req)
 	return answer{w.Code, w.Header(), w.Body.Bytes()}
 }

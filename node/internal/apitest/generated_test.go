@@ -158,7 +158,7 @@ func (r *generatedRun) send(authorization, cmd string, body any) answer {
 	req, w := httptest.NewRequest(http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(raw)), httptest.NewRecorder()
 	req.Header.Set("Authorization", authorization)
 	req.RemoteAddr = "127.0.0.1:1"
-	r.gateway.ServeHTTP(w, req)
+	r.node.App.Gateway.ServeHTTP(w, req)
 	a := answer{w.Code, w.Header(), w.Body.Bytes()}
 	// Only the answer has to follow the OpenAPI document. A command ignores odd values in the fields that it does not need.
 	if a.header.Get("Content-Type") == "application/json" {

@@ -15,6 +15,7 @@ import (
 
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -90,7 +91,7 @@ func (h *helpReader) hides(text string) *helpReader {
 }
 
 func TestHelpCentreShowsDocuments(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		text, err := os.ReadFile("testdata/article.txt")
 		if err != nil {
 			t.Fatal(err)
@@ -113,7 +114,7 @@ func TestHelpCentreShowsDocuments(t *testing.T) {
 }
 
 func TestHelpCentreKeepsTheLanguage(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		h := newHelpReader(t)
 		h.put(protocol.Article{Title: "Delivery times", Text: "Two days.", Language: "en"})
 		german := h.put(protocol.Article{Title: "Lieferzeiten", Text: "Zwei Tage.", Language: "de"})
@@ -137,7 +138,7 @@ func TestHelpCentreKeepsTheLanguage(t *testing.T) {
 }
 
 func TestHelpCentreHasCategoriesPagesAndASitemap(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		h := newHelpReader(t)
 		addFirst := func(name string) *string {
 			a := h.rig.call(h.editor, "put_article_category", protocol.PutCategory{Name: name, Position: 1})
@@ -173,7 +174,7 @@ func TestHelpCentreHasCategoriesPagesAndASitemap(t *testing.T) {
 }
 
 func TestHelpCentreHasReadableAddresses(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		h := newHelpReader(t)
 		isAt := func(want string) {
 			t.Helper()
@@ -206,7 +207,7 @@ func TestHelpCentreHasReadableAddresses(t *testing.T) {
 }
 
 func TestHelpCentreCountsAVoteOnce(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		h := newHelpReader(t)
 		article := h.put(protocol.Article{Title: "Returns", Text: "Text"})
 		draft := h.put(protocol.Article{Title: "Plans", Text: "Text", State: "draft"})
@@ -247,10 +248,8 @@ func TestHelpCentreCountsAVoteOnce(t *testing.T) {
 }
 
 func TestHelpCentreBelowClusterVersion6(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		node := gatewaytest.Start(t, gatewaytest.Options{ClusterVersion: 5})
-		r := newRigOn(t, node)
-		r.backend = node
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRigWith(t, nodetest.Options{Node: gatewaytest.Options{ClusterVersion: 5}})
 		h := &helpReader{t: t, rig: r, editor: r.as(service.Supervisor), at: &url.URL{}}
 		article := h.put(protocol.Article{Title: "Returns", Text: "Text"})
 		h.open("/" + article).shows("Returns").hides(`name="helpful"`)

@@ -116,7 +116,7 @@ func (h *history) stepOfHR() {
 		}
 	case 1:
 		imported := &ctc.Import{Name: "Eva Secret", Email: address, Identified: &ctc.Identified{Verified: true}}
-		h.backend.Do(event.System, record, &ctc.Command{Body: &ctc.Command_Import{Import: imported}})
+		h.Node.Do(event.System, record, &ctc.Command{Body: &ctc.Command_Import{Import: imported}})
 		h.hidden = append(h.hidden, record.String())
 	case 2:
 		user := protocol.PutContact{Inbox: inbox, SiteID: address, Name: "Eva Secret", Email: address}
@@ -147,10 +147,10 @@ func (h *history) stateOfHR() (state string) {
 	time.Sleep(time.Second)
 	for _, contact := range h.hidden {
 		record, _ := id.Parse(id.Contact, contact)
-		v, err := h.backend.View(h.t.Context(), id.Ref{Kind: id.Contact, ID: record})
+		v, err := h.Node.View(h.t.Context(), id.Ref{Kind: id.Contact, ID: record})
 		state += fmt.Sprintln(v, err)
 		for _, l := range v.(*ctc.View).Conversations {
-			state += fmt.Sprintln(h.backend.Conversation(id.FromBytes(l.Conversation)).Seq)
+			state += fmt.Sprintln(h.Node.Conversation(id.FromBytes(l.Conversation)).Seq)
 		}
 	}
 	for _, address := range hiddenAddresses {
@@ -312,16 +312,16 @@ func (h *history) normalise(text string) string {
 
 func (h *hrCentre) contactOf(conversation string) string {
 	c, _ := id.Parse(id.Conversation, conversation)
-	return id.Format(id.Contact, id.FromBytes(h.backend.Conversation(c).Contact))
+	return id.Format(id.Contact, id.FromBytes(h.Node.Conversation(c).Contact))
 }
 
 func (h *hrCentre) admit(e integrations.Envelope) (*integrations.Sender, *protocol.Error) {
-	return h.gateway.Service().Integrations.Sender(h.t.Context(), e)
+	return h.App.Integrations.Sender(h.t.Context(), e)
 }
 
 // forwarded describes an e-mail that the agent has forwarded to Support.
 func (h *hrCentre) forwarded(address string) integrations.Envelope {
-	agent := service.PersonOf(gatewaytest.People()[0], h.backend.Config())
+	agent := service.PersonOf(gatewaytest.People()[0], h.Node.Config())
 	return integrations.Envelope{Inbox: gatewaytest.Inbox, Address: address, EnteredBy: &agent, Key: h.newKey()}
 }
 
@@ -342,7 +342,7 @@ func (h *hrCentre) suspend(inbox id.ID, address string) {
 		Id: h.newKey().Bytes(), Inbox: inbox.Bytes(), Address: address, Reason: asd.Reason_LIST,
 		Contacts: [][]byte{h.record(address).ID.Bytes()}, Size: 1,
 	}
-	if _, err := h.gateway.Service().Integrations.SetAside(h.t.Context(), m, []byte("x"), false); err != nil {
+	if _, err := h.App.Integrations.SetAside(h.t.Context(), m, []byte("x"), false); err != nil {
 		h.t.Fatal(err)
 	}
 }

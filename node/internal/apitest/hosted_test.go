@@ -3,12 +3,14 @@ package apitest_test
 import (
 	"strings"
 	"testing"
+
+	"parley/node/nodetest"
 )
 
 // The short address leads to the chat of the inbox. The target is relative, for a proxy that serves parley below a path. With .svg it is an
 // icon.
 func TestHostedPage(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for path, want := range map[string]string{
 			"/chat/" + inbox:              "../widget/?full=&key=" + inbox,

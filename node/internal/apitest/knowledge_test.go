@@ -10,12 +10,13 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
 // A supervisor writes an article. A customer who asks about it gets it, and needs no agent; both are counted (F11).
 func TestArticlesAnswerFirst(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		boss, inbox := r.as(service.Supervisor), id.Format(id.Inbox, gatewaytest.Inbox)
 		returns := must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Article: protocol.Article{
@@ -61,7 +62,7 @@ func TestArticlesAnswerFirst(t *testing.T) {
 }
 
 func TestThePublicPageRanksAQuestion(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for _, a := range []protocol.Article{
 			{Title: "Invoices", Text: "A refund has its own invoice.", Language: "en"},

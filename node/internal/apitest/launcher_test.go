@@ -20,7 +20,7 @@ func TestAppearanceOfAnInbox(t *testing.T) {
 		key := id.Format(id.Inbox, demo.OpenInbox)
 		module := func(query string) string {
 			w := httptest.NewRecorder()
-			h.gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key+query, nil))
+			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key+query, nil))
 			return w.Body.String()
 		}
 		put := func(name string, value any) int {

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 	"parley/service/commands"
 )
@@ -354,11 +355,11 @@ func bodyOf(cmd, conv, contact string) any {
 
 // Every command is sent over REST with every role, and customers' commands also to a conversation of another customer.
 func TestWhoMayDoWhatOverREST(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWithLists(t)
 		own := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "mine"})).Conv
 		foreign := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "theirs"})).Conv
-		caller := r.backend.Derive("visitor", append(gatewaytest.Inbox[:], append(make([]byte, 31), 1)...))
+		caller := r.Node.Derive("visitor", append(gatewaytest.Inbox[:], append(make([]byte, 31), 1)...))
 		contact := id.Format(id.Contact, caller)
 		for _, c := range commands.Reference.All {
 			time.Sleep(time.Second) // stays below the limit of commands
@@ -403,7 +404,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 
 // An agent can set only their own password, whatever the body contains.
 func TestAnObjectIsCheckedToo(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		a := r.call(r.as(service.Agent), "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: "a long enough password"})
 		if a.code() != protocol.Forbidden {

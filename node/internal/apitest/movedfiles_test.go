@@ -10,11 +10,12 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // If a message to a closed conversation starts a new one, its files are copied there.
 func TestFilesGoAlongIntoTheNewConversation(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		old := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		content := picture(t, 30, 20)
@@ -34,7 +35,7 @@ func TestFilesGoAlongIntoTheNewConversation(t *testing.T) {
 		// They are stored there, because files without a message in the old conversation are deleted.
 		hash, _ := hex.DecodeString(file.Hash)
 		next, _ := id.Parse(id.Conversation, sent.Moved.Conv)
-		f, _, err := r.backend.Files().Open(next, [32]byte(hash))
+		f, _, err := r.Node.Files().Open(next, [32]byte(hash))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -47,7 +48,7 @@ func TestFilesGoAlongIntoTheNewConversation(t *testing.T) {
 
 // A customer cannot find out whether another customer's conversation exists or has a file.
 func TestFilesOfAForeignConversationAreNotProbed(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		mine := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		file := must[protocol.FileOK](t, r.upload(visitor(1), mine, "x.txt", []byte("mine"))).File

@@ -67,7 +67,7 @@ func TestF45ADeletedMessageIsGoneForBothSides(t *testing.T) {
 		ana, boss := h.agent(0), h.agent(2)
 		done[protocol.Empty](ana, "pick", protocol.OfConv{Conv: conv})
 		done[protocol.RowOK](boss, "open", protocol.OfConv{Conv: conv})
-		r := &rig{t: t, backend: h.node, gateway: h.gateway}
+		r := &rig{t: t, Rig: h.node}
 		bearer := "Bearer " + h.token(0)
 		file := must[protocol.FileOK](t, r.upload(bearer, conv, "prices.txt", []byte("marker"))).File
 		sent := done[protocol.SendOK](ana, "send", protocol.Send{Conv: conv, Text: "The marker code is 4711", Files: []protocol.File{file}})

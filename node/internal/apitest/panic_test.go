@@ -16,10 +16,10 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/internal/outgoing/outgoingtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 )
 
 // defectiveBackend has a defect in the next call of one method.
@@ -55,14 +55,15 @@ func (b *defectiveBackend) Ask(a actors.Ask) {
 }
 
 func TestAPanicEndsOnlyItsRequest(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		var log bytes.Buffer
-		b := &defectiveBackend{Node: gatewaytest.Start(t, gatewaytest.Options{})}
-		r := newRigOn(t, b, func(o *gateway.Options) {
-			o.Logger, o.Outgoing = slog.New(slog.NewTextHandler(&log, nil)), outgoingtest.Client(t, http.NotFoundHandler())
+		b := &defectiveBackend{}
+		r := newRig(t, func(o *app.Options) {
+			b.Node = o.Backend.(*gatewaytest.Node)
+			o.Backend, o.Logger = b, slog.New(slog.NewTextHandler(&log, nil))
 		})
-		h := &testCentre{t: t, registry: r.registry, listener: gatewaytest.Listen()}
-		server := &http.Server{Handler: r.gateway}
+		h := &testCentre{t: t, node: r.Rig, listener: gatewaytest.Listen()}
+		server := &http.Server{Handler: r.App.Gateway}
 		go server.Serve(h.listener)
 		defer server.Close()
 		token := b.Token(gatewaytest.Adam, 0, time.Hour)

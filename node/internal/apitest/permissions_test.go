@@ -169,7 +169,7 @@ func newReader(h *testCentre, n int) *reader {
 	c, err := id.Parse(id.Conversation, p.conv)
 	h.ok(err)
 	p.contact = id.Format(id.Contact, id.FromBytes(h.node.Conversation(c).Contact))
-	r := &rig{t: h.t, backend: h.node, gateway: h.gateway}
+	r := &rig{t: h.t, Rig: h.node}
 	file := must[protocol.FileOK](h.t, r.upload(customer, p.conv, "bill.txt", []byte("42"))).File
 	must[protocol.SendOK](h.t, h.rest("send", protocol.Send{Conv: p.conv, Files: []protocol.File{file}}, "", customer))
 	p.file = file.Hash
@@ -181,7 +181,7 @@ func (p *reader) keepOriginal() {
 	p.t.Helper()
 	c, err := id.Parse(id.Conversation, p.conv)
 	p.ok(err)
-	if err := p.gateway.Service().Integrations.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
+	if err := p.node.App.Integrations.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
 		p.t.Fatal(err)
 	}
 }
@@ -285,7 +285,7 @@ func (p *reader) check(who string, reads bool, ask asks) {
 			p.t.Errorf("%s: %s: %+v, want %s", who, cmd, got, want)
 		}
 	}
-	r := &rig{t: p.t, backend: p.node, gateway: p.gateway}
+	r := &rig{t: p.t, Rig: p.node}
 	if a := r.download(p.bearer, p.conv, p.file); reads != (a.status == 200) || !reads && a.code() != protocol.NotFound {
 		p.t.Errorf("%s: the file of a message: %d %s", who, a.status, a.body)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -29,7 +30,7 @@ func pictureIn(t *testing.T, html string) string {
 }
 
 func TestPicturesFollowTheirArticle(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		boss, content := r.as(service.Supervisor), gatewaytest.Picture(3)
 		text := "![Map](picture:" + must[protocol.OfPicture](t, r.uploadPicture(content)).Picture + ")"
@@ -76,9 +77,9 @@ func TestPicturesFollowTheirArticle(t *testing.T) {
 }
 
 func TestReadersOfAPictureShareALookup(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		other, boss := newRigOn(t, r.backend), r.as(service.Supervisor)
+		other, boss := r.another(), r.as(service.Supervisor)
 		name := must[protocol.OfPicture](t, r.uploadPicture(gatewaytest.Picture(3))).Picture
 		put := protocol.PutArticle{Article: protocol.Article{Title: "Map", Text: "![](picture:" + name + ")"}}
 		save := func(state string) {
@@ -95,13 +96,13 @@ func TestReadersOfAPictureShareALookup(t *testing.T) {
 		save("draft")
 		expect(404)
 		save("published")
-		before := r.backend.Asked()
+		before := r.Node.Asked()
 		var readers sync.WaitGroup
 		for range 50 {
 			readers.Go(func() { expect(200) })
 		}
 		readers.Wait()
-		if lookups := r.backend.Asked() - before; lookups != 1 {
+		if lookups := r.Node.Asked() - before; lookups != 1 {
 			t.Errorf("%d lookups, want 1", lookups)
 		}
 		save("draft")
@@ -111,7 +112,7 @@ func TestReadersOfAPictureShareALookup(t *testing.T) {
 }
 
 func TestAnAttachmentIsNoPicture(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		boss := r.as(service.Supervisor)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
@@ -127,7 +128,7 @@ func TestAnAttachmentIsNoPicture(t *testing.T) {
 }
 
 func TestBadPicturesAreRefused(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for want, content := range map[string][]byte{
 			"SVG is not accepted": []byte(`<svg xmlns="http://www.w3.org/2000/svg"><script>f()</script></svg>`),
@@ -143,7 +144,7 @@ func TestBadPicturesAreRefused(t *testing.T) {
 }
 
 func TestPastedPicturesAreStored(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		boss := r.as(service.Supervisor)
 		html := `<img alt=Map src="data:image/png;base64,` + base64.StdEncoding.EncodeToString(gatewaytest.Picture(3)) +

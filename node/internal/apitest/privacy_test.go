@@ -264,7 +264,7 @@ func (c *walker) ask(cmd string, body any) []byte {
 	req.Header.Set("Idempotency-Key", c.w.key())
 	req.Header.Set("Authorization", c.authorization)
 	answer := httptest.NewRecorder()
-	c.w.gateway.ServeHTTP(answer, req)
+	c.w.node.App.Gateway.ServeHTTP(answer, req)
 	c.check(answer.Body.Bytes())
 	return answer.Body.Bytes()
 }
@@ -488,7 +488,7 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 		a.ask("note", protocol.Send{Conv: c.conv, Text: private + "note for @" + w.colleague()})
 	},
 	"note with a file": func(w *walk, c, a *walker) {
-		r := &rig{t: w.t, backend: w.node, gateway: w.gateway}
+		r := &rig{t: w.t, Rig: w.node}
 		if up := r.upload(a.authorization, c.conv, private+"file.txt", []byte("marker")); up.status == http.StatusOK {
 			a.ask("note", protocol.Send{Conv: c.conv, Files: []protocol.File{must[protocol.FileOK](w.t, up).File}})
 		}

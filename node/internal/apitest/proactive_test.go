@@ -26,7 +26,7 @@ func TestProactiveMessage(t *testing.T) {
 		key := id.Format(id.Inbox, demo.OpenInbox)
 		script := func(key string) string {
 			w := httptest.NewRecorder()
-			h.gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/proactive.js?key="+key, nil))
+			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/proactive.js?key="+key, nil))
 			if kind := w.Header().Get("Content-Type"); w.Code != http.StatusOK || !strings.HasPrefix(kind, "text/javascript") {
 				t.Errorf("%d %s", w.Code, kind)
 			}
@@ -75,7 +75,7 @@ func TestF13RulesShowMessagesAndCountThem(t *testing.T) {
 		admin, key, marta := h.agent(3), id.Format(id.Inbox, demo.OpenInbox), id.Format(id.Agent, demo.People[0].ID)
 		get := func(script, query string) string {
 			w := httptest.NewRecorder()
-			h.gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/"+script+"?key="+key+"&"+query, nil))
+			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/"+script+"?key="+key+"&"+query, nil))
 			if w.Code != http.StatusOK || w.Header().Get("Access-Control-Allow-Origin") != "*" {
 				t.Errorf("%s: %d %v", script, w.Code, w.Header())
 			}
@@ -121,7 +121,7 @@ func TestF13RulesShowMessagesAndCountThem(t *testing.T) {
 			}
 		}
 		writes := func() int {
-			events, _ := h.gateway.Service().Backend.History(context.Background(), actors.History{Target: articles.Base, Limit: 100})
+			events, _ := h.node.App.Backend.History(context.Background(), actors.History{Target: articles.Base, Limit: 100})
 			return len(events)
 		}
 		before := writes()

@@ -10,18 +10,19 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/cpushare"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
 // While a caller has as many queries running as allowed, its further ones wait. Its messages and the queries of others do not.
 func TestQueriesAboveTheLimitOfACallerWait(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		queries := cpushare.New(cpushare.Options{Cores: 1, PerCaller: 1, Now: time.Now})
-		r := newRig(t, func(o *gateway.Options) { o.Queries = queries })
+		r := newRig(t, func(o *app.Options) { o.Queries = queries })
 		admin, boss := r.as(service.Administrator), r.as(service.Supervisor)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		occupy := func(length time.Duration) {
@@ -60,9 +61,9 @@ func TestQueriesAboveTheLimitOfACallerWait(t *testing.T) {
 }
 
 func TestPublicPagesAreCached(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		other, boss := newRigOn(t, r.backend), r.as(service.Supervisor)
+		other, boss := r.another(), r.as(service.Supervisor)
 		put := func(at *rig, title, language string) {
 			article := protocol.Article{Title: title, Text: "Some text", Language: language}
 			must[protocol.OfArticle](t, at.callKey(boss, r.key(), "put_article", protocol.PutArticle{Article: article}))
@@ -101,7 +102,7 @@ func TestPublicPagesAreCached(t *testing.T) {
 }
 
 func TestPublicPagesAreLimitedByAddress(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		get := func(from, path string) answer {
 			req := r.request("GET", "/articles/"+inbox+path, "", nil)

@@ -15,6 +15,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/gateway/gatewaytest"
+	"parley/node/nodetest"
 	"parley/service/backend"
 	"parley/service/ratinglink"
 )
@@ -27,9 +28,7 @@ type rater struct {
 }
 
 func newRater(t *testing.T, language string) *rater {
-	n := gatewaytest.Start(t, gatewaytest.Options{Handlers: gatewaytest.DiscardMail()})
-	r := &rater{rig: newRigOn(t, n), contact: id.ID{7, 9}}
-	r.backend = n
+	r := &rater{rig: newRigWith(t, nodetest.Options{Handlers: nodetest.Deliver}), contact: id.ID{7, 9}}
 	server := &centre.MailServer{Host: "mail.example", Security: centre.MailTLS}
 	r.configure(&cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: &centre.Mailbox{
 		Id: gatewaytest.Inbox.Bytes(), Smtp: &centre.Smtp{Server: server, From: "help@shop.example"},
@@ -38,9 +37,9 @@ func newRater(t *testing.T, language string) *rater {
 		Key: r.contact.Bytes(), Inbox: gatewaytest.Inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Language: language,
 		Name: "canary", Email: "canary@example.org", Subject: "canary", Message: &conv.Post{Text: "canary"},
 	}}}
-	reply := r.backend.Do(event.Customer(r.contact), id.Ref{Kind: id.Contact, ID: r.contact}, start)
+	reply := r.Node.Do(event.Customer(r.contact), id.Ref{Kind: id.Contact, ID: r.contact}, start)
 	r.ticket = id.FromBytes(reply.(*ctc.Reply).Conversation)
-	r.backend.PlanRating(r.ticket)
+	r.Node.PlanRating(r.ticket)
 	time.Sleep(time.Hour)
 	r.sign(r.ticket, 24*time.Hour)
 	return r
@@ -48,7 +47,7 @@ func newRater(t *testing.T, language string) *rater {
 
 func (r *rater) sign(c id.ID, validFor time.Duration) {
 	link := ratinglink.Link{Conversation: c, Expires: time.Now().Add(validFor)}
-	r.token = link.Token(backend.SecretKey(r.backend))
+	r.token = link.Token(backend.SecretKey(r.Node))
 }
 
 // expect sends a form as query and as body. No answer may show anything of the conversation.
@@ -80,14 +79,14 @@ func (r *rater) refused(status int, text string) {
 
 func (r *rater) stored(score int32, comment string) {
 	r.t.Helper()
-	v := r.backend.Conversation(r.ticket)
+	v := r.Node.Conversation(r.ticket)
 	if v.Score != score || v.Comment != comment {
 		r.t.Fatalf("the rating is %d, %q", v.Score, v.Comment)
 	}
 }
 
 func TestRatingPageStoresOnlyTheForm(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRater(t, "")
 		r.expect("HEAD", "score=bad", http.StatusOK, "")
 		r.expect("GET", "score=good", http.StatusOK, `value="good" checked`)
@@ -111,7 +110,7 @@ func TestRatingPageStoresOnlyTheForm(t *testing.T) {
 }
 
 func TestRatingPageKeepsTheCommentAfterErrors(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRater(t, "ar-EG")
 		const invalid = http.StatusUnprocessableEntity
 		r.expect("POST", "comment=</textarea>", invalid, "&lt;/textarea&gt;")
@@ -125,9 +124,9 @@ func TestRatingPageKeepsTheCommentAfterErrors(t *testing.T) {
 		r.stored(0, "")
 
 		time.Sleep(2 * time.Minute)
-		r.backend.Fail(actors.ErrBusy)
+		r.Node.Fail(actors.ErrBusy)
 		r.expect("POST", "score=good&comment=Quick", http.StatusServiceUnavailable, "Quick")
-		r.backend.Fail(nil)
+		r.Node.Fail(nil)
 		r.expect("POST", "score=good&comment=Quick", http.StatusSeeOther, "")
 
 		for range 100 {
@@ -138,7 +137,7 @@ func TestRatingPageKeepsTheCommentAfterErrors(t *testing.T) {
 }
 
 func TestRatingPageRefusesLinks(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRater(t, "")
 		right := r.token
 		changed := []string{"", right[:40], right + "a", right + "/a", right + "%0A", right[len(ratinglink.Prefix):]}
@@ -159,7 +158,7 @@ func TestRatingPageRefusesLinks(t *testing.T) {
 		r.refused(http.StatusGone, "has expired")
 
 		r.token = right
-		r.backend.RotateSecretKey(time.Minute)
+		r.Node.RotateSecretKey(time.Minute)
 		r.expect("GET", "", http.StatusOK, "Send rating")
 		time.Sleep(time.Minute)
 		r.refused(http.StatusNotFound, "not valid")
@@ -167,7 +166,7 @@ func TestRatingPageRefusesLinks(t *testing.T) {
 		r.sign(r.ticket, time.Hour)
 		r.expect("GET", "", http.StatusOK, "Send rating")
 		erase := &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: time.Now().UnixMilli()}}}
-		r.backend.Do(event.System, id.Ref{Kind: id.Contact, ID: r.contact}, erase)
+		r.Node.Do(event.System, id.Ref{Kind: id.Contact, ID: r.contact}, erase)
 		time.Sleep(time.Minute)
 		r.refused(http.StatusNotFound, "not valid")
 		r.stored(0, "")

@@ -87,7 +87,7 @@ func TestAKeyDoesNotDependOnMaskedDigits(t *testing.T) {
 	inCentre(t, func(h *testCentre) {
 		h.maskCards(h.agent(3))
 		_, conv := h.talk()
-		r, bearer := &rig{t: t, backend: h.node, gateway: h.gateway}, "Bearer "+h.token(0)
+		r, bearer := &rig{t: t, Rig: h.node}, "Bearer "+h.token(0)
 		note := func(text string) answer {
 			return r.callKey(bearer, "once", "note", protocol.Send{Conv: conv, Text: text})
 		}

@@ -1,7 +1,6 @@
 package apitest_test
 
 import (
-	"context"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -11,26 +10,21 @@ import (
 
 	"parley/demo"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/internal/randtest"
+	"parley/node/nodetest"
 )
 
 // elsewhere runs f with new connections to another gateway of the same centre.
 func (h *testCentre) elsewhere(f func()) {
 	h.t.Helper()
-	g := gateway.New(gateway.Options{Backend: h.node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(6)})
 	here, there := h.listener, gatewaytest.Listen()
-	server := &http.Server{Handler: g}
+	server := &http.Server{Handler: h.node.NewApp(h.node.Node).Gateway}
 	go server.Serve(there)
 	h.listener = there
 	f()
 	h.listener = here
-	h.others = append(h.others, func(ctx context.Context) {
-		g.Close(ctx)
-		_ = server.Close()
-	})
+	h.t.Cleanup(func() { _ = server.Close() })
 }
 
 // An open page stays signed in at any gateway, and the log gets one renewal an hour. Signing out still ends the session
@@ -73,11 +67,11 @@ func TestAnOpenPageStaysSignedIn(t *testing.T) {
 
 // Commands over REST count as use of a session. A session that is not used for twelve hours ends.
 func TestAnUnusedSessionEnds(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		var skipped atomic.Int64 // hours of idle timers would take seconds
 		now := func() time.Time { return time.Now().Add(time.Duration(skipped.Load())) }
-		r := newRigOn(t, gatewaytest.Start(t, gatewaytest.Options{Now: now}), func(o *gateway.Options) { o.Now = now })
-		link, err := r.gateway.IssueLink(t.Context(), gatewaytest.Ana, time.Hour, false)
+		r := newRigWith(t, nodetest.Options{Node: gatewaytest.Options{Now: now}})
+		link, err := r.App.IssueLink(t.Context(), gatewaytest.Ana, time.Hour, false)
 		if err != nil {
 			t.Fatal(err)
 		}

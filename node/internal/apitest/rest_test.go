@@ -13,9 +13,11 @@ import (
 
 	"parley/actors"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/node/ops"
 	"parley/service"
 	"parley/service/commands"
@@ -23,10 +25,10 @@ import (
 
 // Invalid input over REST gets its code from the table, and nothing changes.
 func TestBadInputOverREST(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
-		asked := r.backend.Asked()
+		asked := r.Node.Asked()
 		long := strings.Repeat("x", 10_001)
 		for _, test := range []struct {
 			name, cmd string
@@ -52,7 +54,7 @@ func TestBadInputOverREST(t *testing.T) {
 				t.Errorf("%s: %d %s, content type %s", test.name, a.status, a.body, kind)
 			}
 		}
-		if r.backend.Asked() != asked {
+		if r.Node.Asked() != asked {
 			t.Fatal("something reached an entity")
 		}
 		if ok := r.call(visitor(1), "send", protocol.Send{Conv: conv, Text: strings.Repeat("é", 10_000)}); ok.status != http.StatusOK {
@@ -62,7 +64,7 @@ func TestBadInputOverREST(t *testing.T) {
 }
 
 func TestKeysOverREST(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		send := func(key, text string) answer {
@@ -106,7 +108,7 @@ func TestKeysOverREST(t *testing.T) {
 }
 
 func TestOneTimeLinksAndPasswords(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		admin := r.as(service.Administrator)
 		key := r.key()
@@ -151,7 +153,7 @@ func TestOneTimeLinksAndPasswords(t *testing.T) {
 // A page that was left open may be used by somebody else, so the current password is required to change it. Directly after
 // signing in it is not, because the agent may have forgotten it.
 func TestThePresentPasswordIsAskedFor(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		set := func(bearer, key, present, next string) answer {
 			return r.callKey(bearer, key, "set_password", protocol.SetPassword{Password: next, Present: present})
@@ -175,7 +177,7 @@ func TestThePresentPasswordIsAskedFor(t *testing.T) {
 }
 
 func TestGuessingIsSlowedDown(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		var last answer
 		for range 5 {
@@ -214,9 +216,8 @@ func picture(t *testing.T, w, h int) []byte {
 }
 
 func TestFiles(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t, func(o *gateway.Options) {
-			o.Limits = gateway.DefaultLimits()
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRig(t, func(o *app.Options) {
 			o.Limits.FileBytes = 10_000
 		})
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
@@ -274,7 +275,7 @@ func TestFiles(t *testing.T) {
 }
 
 func TestAnImageBombIsRefused(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		bomb := picture(t, 1, 1)
@@ -287,7 +288,7 @@ func TestAnImageBombIsRefused(t *testing.T) {
 }
 
 func TestForeignOrigins(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for origin, ok := range map[string]bool{"": true, "http://parley.test": true, gatewaytest.Origin: true, "https://evil.example": false, "null": false} {
 			req := r.request("POST", "/api/v1/config", r.as(service.Agent), []byte("{}"))
@@ -313,9 +314,9 @@ func TestForeignOrigins(t *testing.T) {
 
 // A page whose gateway has failed reads and stores files at another one. The policies of both allow this.
 func TestFilesForPagesOfOtherGateways(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		other := "https://b.example:8443"
-		r := newRig(t, func(o *gateway.Options) { o.OtherGateways = func() []string { return []string{other + "/support"} } })
+		r := newRig(t, func(o *app.Options) { o.OtherGateways = func() []string { return []string{other + "/support"} } })
 		ask := func(method, path, origin string) answer {
 			req := r.request(method, path, "", nil)
 			req.Header.Set("Origin", origin)
@@ -344,7 +345,7 @@ func TestFilesForPagesOfOtherGateways(t *testing.T) {
 }
 
 func TestPagesAndTheirPolicies(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		policy := func(path string) string {
 			a := r.do(r.request("GET", path, "", nil))
@@ -386,7 +387,7 @@ func TestPagesAndTheirPolicies(t *testing.T) {
 }
 
 func TestTheDescription(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		a := r.do(r.request("GET", "/api/openapi.json", "", nil))
 		doc := must[struct {
@@ -411,7 +412,7 @@ func TestTheDescription(t *testing.T) {
 		if page.status != 200 || !bytes.Contains(page.body, []byte("put_agent")) || bytes.Contains(page.body, []byte("http://")) || bytes.Contains(page.body, []byte("<script")) {
 			t.Errorf("docs: %d", page.status)
 		}
-		alone, err := gateway.OpenAPI("test")
+		alone, err := rest.OpenAPI("test")
 		if err != nil || !json.Valid(alone) {
 			t.Errorf("the description alone: %v", err)
 		}
@@ -419,10 +420,10 @@ func TestTheDescription(t *testing.T) {
 }
 
 func TestWhatTheBackendSaysOverREST(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for err, status := range map[error]int{actors.ErrBusy: 503, actors.ErrUnknown: 504, actors.ErrDiskFull: 507, actors.ErrInternal: 500} {
-			r.backend.Fail(err)
+			r.Node.Fail(err)
 			if a := r.call(visitor(1), "start", protocol.Start{Text: "Hello"}); a.status != status {
 				t.Errorf("%v: %d %s", err, a.status, a.body)
 			}
@@ -431,33 +432,33 @@ func TestWhatTheBackendSaysOverREST(t *testing.T) {
 }
 
 func TestTheOperatorsLink(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		link, err := r.gateway.IssueLink(t.Context(), gatewaytest.Adam, time.Hour, false)
+		link, err := r.App.IssueLink(t.Context(), gatewaytest.Adam, time.Hour, false)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if got := must[protocol.TokenOK](t, r.call("", "redeem", protocol.Redeem{Link: link})); got.Agent.Role != "administrator" {
 			t.Fatalf("%+v", got)
 		}
-		if _, err := r.gateway.IssueLink(t.Context(), id.ID{1: 1}, time.Hour, false); err == nil {
+		if _, err := r.App.IssueLink(t.Context(), id.ID{1: 1}, time.Hour, false); err == nil {
 			t.Fatal("a link for nobody")
 		}
 	})
 }
 
 func TestMetricsAreLinted(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.call(visitor(1), "start", protocol.Start{Text: "Hello"})
-		ops.LintMetrics(t, r.registry)
+		ops.LintMetrics(t, r.Registry)
 	})
 }
 
 // Policies have no form for an IPv6 address. Pages of such a site may show the chat all the same, and such a gateway be reached.
 func TestPoliciesForIPv6Addresses(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t, func(o *gateway.Options) {
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRig(t, func(o *app.Options) {
 			o.OtherGateways = func() []string { return []string{"http://[2001:db8::2]:8080"} }
 		})
 		site := "http://[::1]:3000"

@@ -2,72 +2,48 @@ package apitest_test
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"testing"
-	"testing/synctest"
 	"time"
-
-	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/gateway/rest/openapitest"
-	"parley/internal/cpushare"
-	"parley/internal/randtest"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
-// rig is a gateway in this process with the centre of gatewaytest behind it.
+// rig is the centre of gatewaytest, reached over REST.
 type rig struct {
-	t        testing.TB
-	backend  *gatewaytest.Node
-	gateway  *gateway.Gateway
-	registry *prometheus.Registry
-	keys     byte
+	*nodetest.Rig
+	t    testing.TB
+	keys byte
 }
 
-// bubble runs a test in virtual time, in parallel with others, so that a busy machine causes no timeouts.
-func bubble(t *testing.T, f func(t *testing.T)) {
+func newRig(t testing.TB, change ...func(*app.Options)) *rig {
 	t.Helper()
-	t.Parallel()
-	synctest.Test(t, f)
+	return newRigWith(t, nodetest.Options{App: func(o *app.Options) {
+		for _, c := range change {
+			c(o)
+		}
+	}})
 }
 
-func newRig(t testing.TB, change ...func(*gateway.Options)) *rig {
+func newRigWith(t testing.TB, o nodetest.Options) *rig {
 	t.Helper()
-	n := gatewaytest.Start(t, gatewaytest.Options{})
-	r := newRigOn(t, n, change...)
-	r.backend = n
-	return r
+	return &rig{t: t, Rig: nodetest.Start(t, o)}
 }
 
-// newRigOn returns a gateway with another backend.
-func newRigOn(t testing.TB, b gateway.Backend, change ...func(*gateway.Options)) *rig {
-	t.Helper()
-	r := &rig{t: t, registry: prometheus.NewRegistry()}
-	o := gateway.Options{
-		Backend: b, Now: time.Now, Rand: randtest.New(3), Registerer: r.registry, Version: "test",
-		Queries: cpushare.New(cpushare.Options{Cores: 1, PerCaller: 4, Now: time.Now}),
-		UI:      http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "page") }),
-	}
-	for _, c := range change {
-		c(&o)
-	}
-	r.gateway = gateway.New(o)
-	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-		defer cancel()
-		r.gateway.Close(ctx)
-	})
-	return r
+// another returns a rig with a second gateway of the same centre.
+func (r *rig) another() *rig {
+	second := *r.Rig
+	second.App = r.NewApp(r.Node)
+	return &rig{t: r.t, Rig: &second}
 }
 
 func (r *rig) key() string {
@@ -76,7 +52,7 @@ func (r *rig) key() string {
 }
 
 // token signs an agent in.
-func (r *rig) token(agent id.ID) string { return r.backend.Token(agent, 0, 24*time.Hour) }
+func (r *rig) token(agent id.ID) string { return r.Node.Token(agent, 0, 24*time.Hour) }
 
 var inbox = id.Format(id.Inbox, gatewaytest.Inbox)
 
@@ -111,7 +87,7 @@ func (a answer) code() string {
 }
 
 func (r *rig) do(req *http.Request) answer {
-	w := openapitest.Serve(r.t, r.gateway, req)
+	w := r.Serve(req)
 	return answer{w.Code, w.Header(), w.Body.Bytes()}
 }
 
@@ -160,19 +136,16 @@ func must[T any](t *testing.T, a answer) T {
 // withLists runs a test in a bubble on a node with the index of conversations.
 func withLists(t *testing.T, f func(r *rig)) {
 	t.Helper()
-	bubble(t, func(t *testing.T) { f(newRigWithLists(t)) })
+	nodetest.Bubble(t, func(t *testing.T) { f(newRigWithLists(t)) })
 }
 
 func newRigWithLists(t *testing.T) *rig {
 	t.Helper()
-	n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
-	r := newRigOn(t, n)
-	r.backend = n
-	return r
+	return newRigWith(t, nodetest.Options{Node: gatewaytest.Options{Lists: true}})
 }
 
 func (r *rig) configure(c *cfg.Command) {
-	r.backend.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c)
+	r.Node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c)
 }
 
 func convRef(c id.ID) id.Ref { return id.Ref{Kind: id.Conversation, ID: c} }

@@ -14,6 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // The requests have the forms that Microsoft and Okta document, as collected in the test data of github.com/elimity-com/scim.
@@ -74,7 +75,7 @@ func (r *scimRig) has(login, want string) {
 }
 
 func TestSCIMAsEntraID(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		r.finds("Users", `userName eq "9f1c"`, 0)
 		create := `{"schemas":["urn:ietf:params:scim:schemas:core:2.0:User","` + scimEnterprise + `"],"externalId":"object-1","userName":"Zoe_K","active":true,
@@ -110,7 +111,7 @@ func TestSCIMAsEntraID(t *testing.T) {
 }
 
 func TestSCIMAsOkta(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		create := scimUser + `"userName":"zoe","name":{"givenName":"Zoe","familyName":"King"},"emails":[{"primary":true,"value":"zoe@example.org","type":"work"}],
 			"displayName":"Zoe King","locale":"en-US","externalId":"00u1","groups":[],"password":"placeholder","active":true}`
@@ -133,9 +134,9 @@ func TestSCIMAsOkta(t *testing.T) {
 			r.scim("PUT", group, scimGroup+`"displayName":"leads"`+none+`}`, 200, `"members":[]`)
 		}
 
-		ana, conv := "Bearer "+r.token(gatewaytest.Ana), r.backend.Begin(id.ID{1: 9}, "Cy", "Hello")
-		r.backend.Connect(gatewaytest.Ana)
-		r.backend.Assign(conv, gatewaytest.Ana)
+		ana, conv := "Bearer "+r.token(gatewaytest.Ana), r.Node.Begin(id.ID{1: 9}, "Cy", "Hello")
+		r.Node.Connect(gatewaytest.Ana)
+		r.Node.Assign(conv, gatewaytest.Ana)
 		r.patch("Users/"+id.Format(id.Agent, gatewaytest.Ana), `{"op":"replace","value":{"active":false}}`, 200)
 		refusedWith(t, r.call(ana, "account", protocol.Empty{}), "not_signed_in")
 		time.Sleep(time.Second)
@@ -146,7 +147,7 @@ func TestSCIMAsOkta(t *testing.T) {
 }
 
 func TestSCIMFormsOfAChange(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		zoe := "Users/" + r.scim("POST", "Users", scimUser+`"userName":"zoe","active":"True"}`, 201)
 		const deactivate = `,{"op":"Replace","path":"active","value":"False"}`
@@ -176,14 +177,14 @@ func TestSCIMFormsOfAChange(t *testing.T) {
 }
 
 func TestSCIMMovesAnAuditorToAnotherGroup(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		r.auditorRole("No permissions") // the fallback is not found by its name
 		r.settings.Mappings = append(r.settings.Mappings, protocol.GroupMapping{Group: "audit", CustomRole: r.auditorRole("Auditor")})
 		must[protocol.Empty](t, r.save())
 		members := `"members":[{"value":"` + id.Format(id.Agent, gatewaytest.Bo) + `"}]}`
 		r.scim("DELETE", "Groups/"+r.scim("POST", "Groups", scimGroup+`"displayName":"audit",`+members, 201), "", 204)
-		c := r.backend.Config()
+		c := r.Node.Config()
 		if role := c.CustomRoleOf(c.Agent(gatewaytest.Bo)); role.GetName() != "No permissions 2" || len(role.Permissions) > 0 {
 			t.Errorf("without a group: %v", role)
 		}
@@ -193,7 +194,7 @@ func TestSCIMMovesAnAuditorToAnotherGroup(t *testing.T) {
 }
 
 func TestSCIMFiltersOnComplexAttributes(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		zoe := r.scim("POST", "Users", scimUser+`"userName":"zoe","name":{"givenName":"Zoe"},"emails":[{"value":"zoe@example.org"}]}`, 201)
 		group := r.scim("POST", "Groups", scimGroup+`"displayName":"Early","members":[{"value":"`+zoe+`"}]}`, 201)
@@ -211,7 +212,7 @@ func TestSCIMFiltersOnComplexAttributes(t *testing.T) {
 }
 
 func TestSCIMFiltersAsProvidersWriteThem(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		r.scim("POST", "Users", scimUser+`"userName":"SHOP\\ida","displayName":"Ida Müller","emails":[{"value":"ida@shop.example","type":"work","primary":true}]}`, 201)
 		for _, f := range []string{
@@ -230,7 +231,7 @@ func TestSCIMFiltersAsProvidersWriteThem(t *testing.T) {
 
 // A provider takes an empty result to mean that the account does not exist, and creates another.
 func TestSCIMRefusesFiltersThatItCannotAnswer(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		for _, f := range []string{
 			`title eq "Lead"`, `phoneNumbers[type eq "work"].value eq "1"`, `groups.value eq "1"`, `desks[value eq "1"]`, `emails.display eq "x"`,
@@ -248,12 +249,12 @@ func TestSCIMRefusesFiltersThatItCannotAnswer(t *testing.T) {
 func TestSCIMChoosesNameAndAddress(t *testing.T) {
 	for _, version := range []uint32{4, 5} {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r := newSCIMRigWith(t, gatewaytest.Options{ClusterVersion: version})
 				user := scimUser + `"userName":"e1042@shop.example","name":{"formatted":"Eva Lind"},
 				"emails":[{"value":"eva@web.example","type":"home"},{"value":"eva@shop.example","type":"work"}]}`
 				eva := "Users/" + r.scim("POST", "Users", user, 201, `"formatted":"Eva Lind"`, `"value":"eva@shop.example"`)
-				c := r.backend.Config()
+				c := r.Node.Config()
 				if stored := c.Accounts[id.FromBytes(c.ByLogin("e1042@shop.example").Id)].FormattedName; (stored != "") != (version == 5) {
 					t.Errorf("cluster version %d has stored the formatted name %q", version, stored)
 				}
@@ -268,7 +269,7 @@ func TestSCIMChoosesNameAndAddress(t *testing.T) {
 }
 
 func TestSSOLinksByTheUserNameThatSCIMHasSent(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, ana := newSCIMRig(t), id.Format(id.Agent, gatewaytest.Ana)
 		as := func(subject, name string) answer {
 			return r.signIn(jwt.MapClaims{"sub": subject, "preferred_username": name})
@@ -292,7 +293,7 @@ func TestSSOLinksByTheUserNameThatSCIMHasSent(t *testing.T) {
 }
 
 func TestSCIMRefusals(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		adam, bo := id.Format(id.Agent, gatewaytest.Adam), id.Format(id.Agent, gatewaytest.Bo)
 		r.scim("DELETE", "Users/"+adam, "", 400, "last administrator")
@@ -315,7 +316,7 @@ func TestSCIMRefusals(t *testing.T) {
 }
 
 func TestSCIMChangesMoreAgentsThanFitIntoABatch(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, members := newSCIMRig(t), make([]string, 300)
 		var all sync.WaitGroup
 		for i := range members {

@@ -17,20 +17,21 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
 // The formulas are those of release 0.3.0.
 func TestSecretsOfVersionOneAreUnchanged(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		admin, key := r.as(service.Administrator), r.key()
 		parsed, _ := protocol.ParseKey(key)
 		halves := func(purpose string, value ...[]byte) []byte {
-			return slices.Concat(r.backend.Derive(purpose, slices.Concat(value...)).Bytes(), r.backend.Derive(purpose+", second half", slices.Concat(value...)).Bytes())
+			return slices.Concat(r.Node.Derive(purpose, slices.Concat(value...)).Bytes(), r.Node.Derive(purpose+", second half", slices.Concat(value...)).Bytes())
 		}
 		encode := base64.RawURLEncoding.EncodeToString
 		link := must[protocol.LinkOK](t, r.callKey(admin, key, "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Ana)})).Link
@@ -50,7 +51,7 @@ func TestSecretsOfVersionOneAreUnchanged(t *testing.T) {
 }
 
 func TestASecondFactorEndsWithItsKey(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		ana, admin := r.as(service.Agent), r.as(service.Administrator)
 		login := func(code string) answer {
@@ -70,7 +71,7 @@ func TestASecondFactorEndsWithItsKey(t *testing.T) {
 			if until() != 0 {
 				t.Fatal("a factor of the current key ends")
 			}
-			if end := r.backend.RotateSecretKey(time.Hour); until() != end {
+			if end := r.Node.RotateSecretKey(time.Hour); until() != end {
 				t.Errorf("the factor ends at %d, and the overlap at %d", until(), end)
 			}
 			time.Sleep(time.Minute)
@@ -102,7 +103,7 @@ func TestLinksEndWithTheirKey(t *testing.T) {
 		for range 2 {
 			early, invitation, late, lateInvitation := issue(false), issue(true), issue(false), issue(true)
 			wall := protocol.Display{Link: must[protocol.LinkOK](t, r.call(admin, "make_display", team)).Link, Name: team.Name, Queues: team.Queues}
-			end := r.backend.RotateSecretKey(time.Hour)
+			end := r.Node.RotateSecretKey(time.Hour)
 			fresh := issue(false)
 			session := "Bearer " + must[protocol.TokenOK](t, r.call("", "redeem", early)).Token
 			if must[protocol.TokenOK](t, r.call("", "redeem", invitation)).Invitation == nil {
@@ -124,9 +125,9 @@ func TestLinksEndWithTheirKey(t *testing.T) {
 }
 
 func TestAPasswordResetEndsWithItsKey(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		links := make(chan string, 1)
-		r := newRig(t, func(o *gateway.Options) {
+		r := newRig(t, func(o *app.Options) {
 			o.Mail.PasswordReset = func(_ context.Context, _ id.ID, _ *centre.Agent, link, _ string) *protocol.MailFinding {
 				links <- strings.TrimPrefix(link, "/login/reset#")
 				return nil
@@ -134,7 +135,7 @@ func TestAPasswordResetEndsWithItsKey(t *testing.T) {
 		})
 		ana, admin, conf := r.as(service.Agent), r.as(service.Administrator), gatewaytest.People()[0]
 		conf.Email = "ana@example.org"
-		r.backend.Put(conf)
+		r.Node.Put(conf)
 		must[protocol.VersionOK](t, r.call(admin, "put_mail", []byte(`{"inbox":"`+inbox+`","smtp":{"host":"mail.test","port":465,"from":"help@example.org"}}`)))
 		must[protocol.VersionOK](t, r.call(admin, "put_settings", []byte(`{"name":"Shop","invitation_inbox":"`+inbox+`"}`)))
 		must[protocol.Empty](t, r.call(ana, "set_password", protocol.SetPassword{Password: "the one that is forgotten"}))
@@ -143,17 +144,17 @@ func TestAPasswordResetEndsWithItsKey(t *testing.T) {
 			return protocol.ResetPassword{Link: <-links, Password: goodPassword}
 		}
 		reset := forgot()
-		r.backend.RotateSecretKey(time.Hour)
+		r.Node.RotateSecretKey(time.Hour)
 		must[protocol.Empty](t, r.call("", "reset_password", reset))
 		reset = forgot()
-		r.backend.RotateSecretKey(0)
+		r.Node.RotateSecretKey(0)
 		refusedWith(t, r.call("", "reset_password", reset), "link_invalid")
 		must[protocol.Empty](t, r.call("", "reset_password", forgot()))
 	})
 }
 
 func TestARotationKeepsIdentifiersAndEndsUploads(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		upload := func(text string) protocol.Send {
@@ -161,7 +162,7 @@ func TestARotationKeepsIdentifiersAndEndsUploads(t *testing.T) {
 		}
 		_, program := r.program(t, protocol.CreateAPIKey{Name: "CRM", Role: "administrator"})
 		early, late := upload("early"), upload("late")
-		r.backend.RotateSecretKey(time.Minute)
+		r.Node.RotateSecretKey(time.Minute)
 		must[protocol.SendOK](t, r.call(visitor(1), "send", early))
 		time.Sleep(time.Minute)
 		refusedWith(t, r.call(visitor(1), "send", late), protocol.FileGone)
@@ -257,8 +258,8 @@ func TestTheConsoleIsToldToEnrolAgain(t *testing.T) {
 func TestTheAuditLogHasRotationsAndNoKey(t *testing.T) {
 	withLists(t, func(r *rig) {
 		t, admin := r.t.(*testing.T), r.as(service.Administrator)
-		r.backend.RotateSecretKey(0)
-		end := float64(r.backend.RotateSecretKey(time.Hour))
+		r.Node.RotateSecretKey(0)
+		end := float64(r.Node.RotateSecretKey(time.Hour))
 		r.configure(&cfg.Command{Body: &cfg.Command_EndOverlap{EndOverlap: 3}})
 		time.Sleep(time.Second)
 		log := r.call(admin, "audit", []byte(`{"kind":"rights"}`))

@@ -19,10 +19,9 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/internal/outgoing/outgoingtest"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -49,9 +48,8 @@ type ssoRig struct {
 
 func newSSORig(t *testing.T, o gatewaytest.Options) *ssoRig {
 	t.Helper()
-	r, n := &ssoRig{t: t}, gatewaytest.Start(t, o)
-	r.rig = newRigOn(t, n, func(o *gateway.Options) { o.Outgoing = outgoingtest.Client(t, r) })
-	r.backend = n
+	r := &ssoRig{t: t}
+	r.rig = newRigWith(t, nodetest.Options{Node: o, Outside: r})
 	r.admin = r.as(service.Administrator)
 	r.settings = protocol.SignInSettings{Issuer: ssoIssuer, ClientID: "parley", Enabled: true, CreateAccounts: true}
 	must[protocol.Empty](t, r.call(r.admin, "put_sign_in", protocol.PutSignIn{SignInSettings: r.settings, ClientSecret: new(ssoSecret)}))
@@ -126,7 +124,7 @@ func refusedWith(t *testing.T, a answer, code string, parts ...string) {
 
 // granted returns the role of an agent, and the numbers of the agent's queues and teams.
 func (r *rig) granted(login string) string {
-	c := r.backend.Config()
+	c := r.Node.Config()
 	a := c.ByLogin(login)
 	return fmt.Sprint(a.GetRole(), len(a.GetQueues()), len(c.TeamsOf(id.FromBytes(a.GetId()))))
 }
@@ -138,7 +136,7 @@ func (r *ssoRig) leadsMapping() []protocol.GroupMapping {
 }
 
 func TestSSOCreatesAnAccountAndFollowsItsGroups(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{Lists: true})
 		r.settings.GroupsClaim, r.settings.Mappings = "realm.roles", r.leadsMapping()
 		must[protocol.Empty](t, r.save())
@@ -146,16 +144,16 @@ func TestSSOCreatesAnAccountAndFollowsItsGroups(t *testing.T) {
 
 		r.userinfo = jwt.MapClaims{"realm": jwt.MapClaims{"roles": []string{"staff", "leads"}}}
 		tested := must[protocol.TestSSOOK](t, r.call(r.admin, "test_sso", r.authorize(nil)))
-		if !tested.New || tested.Claims["name"] != "Zoe" || fmt.Sprint(tested.MappedGroups) != "[leads]" || r.backend.Config().ByLogin(tested.Login) != nil {
+		if !tested.New || tested.Claims["name"] != "Zoe" || fmt.Sprint(tested.MappedGroups) != "[leads]" || r.Node.Config().ByLogin(tested.Login) != nil {
 			t.Errorf("the test shows %+v, or has created the account", tested)
 		}
 		first := must[protocol.TokenOK](t, r.signIn(nil))
 		if got := r.granted("zoe@example.org"); got != "SUPERVISOR 1 1" {
 			t.Errorf("in the group: %s", got)
 		}
-		version := r.backend.Config().Version
+		version := r.Node.Config().Version
 		again := must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"email": "married@example.org"}))
-		if again.Agent.ID != first.Agent.ID || r.backend.Config().Version != version {
+		if again.Agent.ID != first.Agent.ID || r.Node.Config().Version != version {
 			t.Errorf("another sign-in has changed the configuration: %+v", again.Agent)
 		}
 		r.userinfo = nil
@@ -177,7 +175,7 @@ func TestSSOCreatesAnAccountAndFollowsItsGroups(t *testing.T) {
 }
 
 func TestSSOWithAProviderThatMisbehaves(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		r.down = true
 		refusedWith(t, r.call("", "begin_sso", protocol.Empty{}), "sso_failed", "503")
@@ -220,7 +218,7 @@ func TestSSOWithAProviderThatMisbehaves(t *testing.T) {
 }
 
 func TestSSOAdmitsSeveralDomains(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		r.settings.Domain = "example.org, Example.de"
 		must[protocol.Empty](t, r.save())
@@ -232,7 +230,7 @@ func TestSSOAdmitsSeveralDomains(t *testing.T) {
 }
 
 func TestSSONamesAnExpiredSecret(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		r.secretExpired = true
 		refusedWith(t, r.signIn(nil), "sso_failed", "the client secret has expired", "AADSTS7000222")
@@ -240,7 +238,7 @@ func TestSSONamesAnExpiredSecret(t *testing.T) {
 }
 
 func TestSSOSendsTheSecretInTheFormAfterARefusalButNotAfterATimeout(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		r.secretInForm = true
 		must[protocol.TokenOK](t, r.signIn(nil))
@@ -250,7 +248,7 @@ func TestSSOSendsTheSecretInTheFormAfterARefusalButNotAfterATimeout(t *testing.T
 }
 
 func TestSSOWhileUserinfoIsDown(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		must[protocol.TokenOK](t, r.signIn(nil))
 		r.userinfoDown = true
@@ -266,7 +264,7 @@ func TestSSOWhileUserinfoIsDown(t *testing.T) {
 func TestSessionsOfLinkedAccountsEndAtTheirLimit(t *testing.T) {
 	for _, hours := range []int{2, 20} { // less and more than the life of a session that is not used
 		t.Run(fmt.Sprint(hours), func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r := newSSORig(t, gatewaytest.Options{})
 				r.settings.MaxSessionMS = new(int64(1000))
 				refusedWith(t, r.save(), "invalid", "max_session_ms")
@@ -286,7 +284,7 @@ func TestSessionsOfLinkedAccountsEndAtTheirLimit(t *testing.T) {
 }
 
 func TestNewSignInSettingsNeedClusterVersion5(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{ClusterVersion: 4})
 		for _, s := range []protocol.SignInSettings{{LinkByUserName: new(true)}, {MaxSessionMS: new(time.Hour.Milliseconds())}, {Domain: "a.example b.example"}} {
 			refusedWith(t, r.call(r.admin, "put_sign_in", s), "cluster_version")
@@ -299,7 +297,7 @@ func TestNewSignInSettingsNeedClusterVersion5(t *testing.T) {
 func TestSecretsFromBeforeADeactivationStayInvalid(t *testing.T) {
 	for version, counted := range map[uint32]uint32{4: 0, 5: 2} {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r, ana := newSCIMRigWith(t, gatewaytest.Options{ClusterVersion: version}), id.Format(id.Agent, gatewaytest.Ana)
 				link := func(invitation bool) protocol.Redeem {
 					return protocol.Redeem{Link: must[protocol.LinkOK](t, r.call(r.admin, "issue_link", protocol.IssueLink{Agent: ana, Invitation: invitation})).Link}
@@ -321,7 +319,7 @@ func TestSecretsFromBeforeADeactivationStayInvalid(t *testing.T) {
 					refusedWith(t, r.call("", "redeem", invitation), "link_invalid")
 					refusedWith(t, r.call("Bearer "+session, "account", protocol.Empty{}), "not_signed_in")
 				}
-				if got := r.backend.Config().Agent(gatewaytest.Ana).Deactivations; got != counted {
+				if got := r.Node.Config().Agent(gatewaytest.Ana).Deactivations; got != counted {
 					t.Errorf("cluster version %d has counted %d deactivations", version, got)
 				}
 			})
@@ -330,11 +328,11 @@ func TestSecretsFromBeforeADeactivationStayInvalid(t *testing.T) {
 }
 
 func TestSSOLinksAnExistingAccountOnlyForItsOwner(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		ana := gatewaytest.People()[0]
 		ana.Email = "Zoe@example.org"
-		r.backend.Put(ana)
+		r.Node.Put(ana)
 		refusedWith(t, r.signIn(nil), "account_not_linked")
 		refusedWith(t, r.signIn(jwt.MapClaims{"email": "a@example.org", "preferred_username": "Adam"}), "account_not_linked")
 		must[protocol.Empty](t, r.call(r.as(service.Agent), "link_sso", r.authorize(nil)))
@@ -356,7 +354,7 @@ func TestSSOLinksAnExistingAccountOnlyForItsOwner(t *testing.T) {
 }
 
 func TestRequiredSSOLeavesThePasswordOfTheEmergencyAdministrator(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		adam := id.Format(id.Agent, gatewaytest.Adam)
 		r.settings.Required, r.settings.EmergencyAdministrator = true, adam
@@ -367,7 +365,7 @@ func TestRequiredSSOLeavesThePasswordOfTheEmergencyAdministrator(t *testing.T) {
 		must[protocol.Empty](t, r.save())
 		refusedWith(t, r.call("", "login", protocol.Login{Login: "ana", Password: goodPassword}), "sso_required")
 		must[protocol.TokenOK](t, r.call("", "login", protocol.Login{Login: "adam", Password: goodPassword}))
-		r.backend.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bo", Login: "bo", Role: centre.Role_ADMINISTRATOR})
+		r.Node.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bo", Login: "bo", Role: centre.Role_ADMINISTRATOR})
 		refusedWith(t, r.call(r.admin, "put_agent", protocol.AgentConfig{ID: adam, Name: "Adam", Login: "adam", Role: "agent"}), "emergency_administrator")
 	})
 }
@@ -379,7 +377,7 @@ func (r *ssoRig) auditorRole(name string) string {
 }
 
 func TestTheEmergencyAdministratorHasNoCustomRole(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		auditor, zoe := r.auditorRole("Auditor"), must[protocol.TokenOK](t, r.signIn(nil)).Agent.ID
 		give := func(role string) answer {
@@ -408,11 +406,11 @@ func TestTheEmergencyAdministratorHasNoCustomRole(t *testing.T) {
 }
 
 func TestSSOGivesAFormerAuditorNoPermissions(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		r.settings.GroupsClaim, r.settings.Mappings = "groups", []protocol.GroupMapping{{Group: "audit", CustomRole: r.auditorRole("Auditor")}}
 		must[protocol.Empty](t, r.save())
-		conv := protocol.OfConv{Conv: id.Format(id.Conversation, r.backend.Begin(id.ID{1: 9}, "Cy", "Hello"))}
+		conv := protocol.OfConv{Conv: id.Format(id.Conversation, r.Node.Begin(id.ID{1: 9}, "Cy", "Hello"))}
 		for range 2 {
 			session := "Bearer " + must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"groups": "audit"})).Token
 			must[protocol.RowOK](t, r.call(session, "view", conv))
@@ -424,7 +422,7 @@ func TestSSOGivesAFormerAuditorNoPermissions(t *testing.T) {
 }
 
 func TestSSOWithoutAChangeDoesNotWaitForSCIM(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, lead := newSCIMRig(t), jwt.MapClaims{"groups": []string{"leads"}}
 		r.settings.GroupsClaim = "groups"
 		must[protocol.Empty](t, r.save())
@@ -432,14 +430,14 @@ func TestSSOWithoutAChangeDoesNotWaitForSCIM(t *testing.T) {
 
 		var slow sync.WaitGroup
 		defer slow.Wait()
-		r.backend.DelayAnswers(10 * time.Second)
+		r.Node.DelayAnswers(10 * time.Second)
 		slow.Go(func() { r.scim("POST", "Users", scimUser+`"userName":"kim"}`, 201) })
 		synctest.Wait()
-		r.backend.DelayAnswers(0)
+		r.Node.DelayAnswers(0)
 
-		start, asked := time.Now(), r.backend.Asked()
+		start, asked := time.Now(), r.Node.Asked()
 		must[protocol.TokenOK](t, r.signIn(lead))
-		if n := r.backend.Asked() - asked; n != 1 {
+		if n := r.Node.Asked() - asked; n != 1 {
 			t.Errorf("%d commands, want only the one that opens the session", n)
 		}
 		refusedWith(t, r.signIn(jwt.MapClaims{"sub": "2", "email": "stranger@example.org"}), "no_account")
@@ -450,12 +448,12 @@ func TestSSOWithoutAChangeDoesNotWaitForSCIM(t *testing.T) {
 }
 
 func TestDeactivationDoesNotWaitForAllFirstSignIns(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)
 		kim := r.scim("POST", "Users", scimUser+`"userName":"kim"}`, 201)
 		var signIns sync.WaitGroup
 		defer signIns.Wait()
-		r.backend.DelayAnswers(100 * time.Millisecond)
+		r.Node.DelayAnswers(100 * time.Millisecond)
 		for n := range 20 {
 			attempt := r.authorize(jwt.MapClaims{"sub": fmt.Sprint(n), "email": fmt.Sprint(n, "@example.org")})
 			signIns.Go(func() { must[protocol.TokenOK](t, r.call("", "finish_sso", attempt)) })

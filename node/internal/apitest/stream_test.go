@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
@@ -75,7 +76,7 @@ func TestF87AStreamIsShownAndNotStored(t *testing.T) {
 }
 
 func TestChunksLeaveAProgramItsCommands(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
 		_, program := r.program(t, protocol.CreateAPIKey{Name: "Writer", Role: service.Supervisor.String()})

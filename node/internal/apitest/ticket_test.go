@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 	"parley/service"
 )
 
 // The form names each field that is missing. If the chat ends while the form is open, its text begins a ticket that refers to the chat (F35).
 func TestTheFormOfATicket(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		chat := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello?"}))
 		a := r.call(visitor(1), "ticket", protocol.Ticket{})

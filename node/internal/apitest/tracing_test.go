@@ -16,9 +16,10 @@ import (
 
 	"parley/cluster/journal"
 	"parley/engine/id"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/app"
+	"parley/node/nodetest"
 	"parley/service/tracing"
 )
 
@@ -32,7 +33,7 @@ func (l slowLog) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-func (l slowLog) use(o *gateway.Options) {
+func (l slowLog) use(o *app.Options) {
 	o.Logger, o.NodeName = slog.New(slog.NewJSONHandler(l, nil)), func(id.ID) string { return "one" }
 }
 
@@ -55,18 +56,18 @@ func (l slowLog) check(t *testing.T, a answer, want map[string]any) {
 }
 
 func TestSlowCommitIsLogged(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		var stall atomic.Int64
-		n := gatewaytest.Start(t, gatewaytest.Options{Watch: func(w journal.Watcher) journal.Watcher {
+		node := gatewaytest.Options{Watch: func(w journal.Watcher) journal.Watcher {
 			applied := w.Applied
 			w.Applied = func(shard uint16, e journal.Entry) {
 				time.Sleep(time.Duration(stall.Swap(0)))
 				applied(shard, e)
 			}
 			return w
-		}})
+		}}
 		log := make(slowLog, 10)
-		r := newRigOn(t, n, log.use)
+		r := newRigWith(t, nodetest.Options{Node: node, App: log.use})
 		started := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "private"}))
 		time.Sleep(time.Second)
 		key, message := r.key(), protocol.Send{Conv: started.Conv, Text: "private"}
@@ -74,22 +75,22 @@ func TestSlowCommitIsLogged(t *testing.T) {
 		must[protocol.SendOK](t, r.call(visitor(1), "send", message)) // the log stalls after its answer
 		log.check(t, r.callKey(visitor(1), key, "send", message), map[string]any{
 			"command": "send", "transport": "rest", "result": "unknown", "total_ms": 5000.0, "commit_ms": 5000.0,
-			"conv": started.Conv, "shard": float64(started.Number % uint64(n.Shards())), "leader": "one",
+			"conv": started.Conv, "shard": float64(started.Number % uint64(r.Shards())), "leader": "one",
 		})
 		log.check(t, r.callKey(visitor(1), key, "send", message), map[string]any{"result": "ok", "commit_ms": 2000.0})
 	})
 }
 
 func TestWaitForAdmissionIsLogged(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		log := make(slowLog, 10)
-		r := newRig(t, log.use, func(o *gateway.Options) { gatewaytest.Overload(&o.Admission) })
+		r := newRig(t, log.use, func(o *app.Options) { gatewaytest.Overload(&o.Admission) })
 		log.check(t, r.call(visitor(1), "start", protocol.Start{Text: "private"}), map[string]any{"result": "busy", "admission_ms": 800.0})
 	})
 }
 
 func TestEveryAnswerHasItsOwnRequestID(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, seen := newRig(t), map[string]bool{}
 		for _, path := range []string{"send", "send", "login", "files", "nothing"} {
 			got := r.do(r.request(http.MethodPost, "/api/v1/"+path, "", nil)).header.Get("X-Request-Id")
@@ -110,9 +111,9 @@ func (e exported) Export(t tracing.Trace) string {
 }
 
 func TestBothTransportsAreTraced(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		traces := make(exported, 10)
-		r := newRig(t, func(o *gateway.Options) { o.Traces = traces })
+		r := newRig(t, func(o *app.Options) { o.Traces = traces })
 		next := func(want string) tracing.Trace {
 			t.Helper()
 			if synctest.Wait(); len(traces) != 1 {
@@ -139,7 +140,7 @@ func TestBothTransportsAreTraced(t *testing.T) {
 			t.Errorf("%+v", start.Request)
 		}
 
-		listener, server := gatewaytest.Listen(), &http.Server{Handler: r.gateway}
+		listener, server := gatewaytest.Listen(), &http.Server{Handler: r.App.Gateway}
 		go func() { _ = server.Serve(listener) }()
 		defer server.Close()
 		dial := func(string, string) (net.Conn, error) { return listener.Dial("127.0.0.1:4000") }

@@ -4,14 +4,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 	"parley/internal/zone"
+	"parley/node/nodetest"
 )
 
 // Pages stay open for a week in which the clocks change and Tuesday is a holiday. Each follows the hours of its queue, in that queue's zone.
@@ -26,9 +25,9 @@ func TestF53AWeekWithAHolidayAndAChangeOfTheClocks(t *testing.T) {
 			if season == "autumn" {
 				testlevel.Proof(t)
 			}
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				time.Sleep(time.Until(friday))
-				h := &testCentre{t: t, registry: prometheus.NewRegistry(), pushServices: &pushServices{}, listener: gatewaytest.Listen()}
+				h := &testCentre{t: t, pushServices: &pushServices{}, listener: gatewaytest.Listen()}
 				h.start()
 				defer h.stop()
 				holiday, day := friday.AddDate(0, 0, 4), []string{"09:00-17:00"}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,23 +14,18 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
-	"parley/client"
 	"parley/cmd/parley/internal/articlebench"
 	"parley/cmd/parley/internal/assistantbench"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/openai/openaitest"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/nodetest"
 )
 
 // rig is a centre with two articles and the assistant of the example shop, whose model is scripted.
 type rig struct {
 	t       *testing.T
-	gateway *gateway.Gateway
+	node    *nodetest.Rig
 	token   string
 	bot     protocol.Bot
 	options assistantbench.Options
@@ -41,23 +35,13 @@ type rig struct {
 }
 
 func inRig(t *testing.T, f func(t *testing.T, r *rig)) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := &rig{t: t, options: assistantbench.Options{Inbox: "shop", Progress: func(string, int, int) {}}}
 		outside := http.NewServeMux()
 		outside.Handle("model.test/", &r.model)
 		outside.HandleFunc("shop.test/", r.shop)
-		node := gatewaytest.Start(t, gatewaytest.Options{})
-		r.token = node.Token(gatewaytest.Adam, 0, time.Hour)
-		r.gateway = gateway.New(gateway.Options{
-			Backend: node, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
-			UI: http.NotFoundHandler(), Outgoing: outgoingtest.Client(t, outside),
-		})
-		t.Cleanup(func() {
-			ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-			defer cancel()
-			r.gateway.Close(ctx)
-		})
+		r.node = nodetest.Start(t, nodetest.Options{Outside: outside})
+		r.token = r.node.Token(gatewaytest.Adam, 0, time.Hour)
 		example, err := os.ReadFile("../../../../examples/shop/assistant.json")
 		r.must(err)
 		r.must(json.Unmarshal(bytes.ReplaceAll(example, []byte("127.0.0.1:8091"), []byte("shop.test")), &r.bot))
@@ -89,20 +73,8 @@ func (r *rig) shop(w http.ResponseWriter, req *http.Request) {
 
 // api is client.REST without a socket.
 func (r *rig) api(ctx context.Context, command string, body, ok any) error {
-	data, err := json.Marshal(body)
-	r.must(err)
-	req := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/v1/"+command, bytes.NewReader(data))
-	req.Header.Set("Authorization", "Bearer "+r.token)
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
-	synctest.Wait()
-	if w.Code == http.StatusOK {
-		return json.Unmarshal(w.Body.Bytes(), ok)
-	}
-	refusal := &client.Error{}
-	r.must(json.Unmarshal(w.Body.Bytes(), refusal))
-	refusal.Message = w.Body.String()
-	return refusal
+	defer synctest.Wait()
+	return r.node.REST(ctx, r.token, command, body, ok)
 }
 
 // measure measures the questions in a file with this content.

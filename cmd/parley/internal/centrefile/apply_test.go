@@ -15,10 +15,11 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/node/nodetest"
 )
 
 func TestAnEmptyCentreExportsWhatWasApplied(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		if shown := r.apply(example(t)); strings.Contains(shown, "hunter2") {
 			t.Errorf("the plan shows a secret:\n%s", shown)
@@ -46,7 +47,7 @@ func changed(t *testing.T) string {
 }
 
 func TestAnInterruptedApplyConverges(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		whole, interrupted := emptyCentre(t), emptyCentre(t)
 		whole.prune, interrupted.prune = true, true
 		for _, file := range []string{example(t), changed(t)} {
@@ -75,7 +76,7 @@ func TestAnInterruptedApplyConverges(t *testing.T) {
 }
 
 func TestThePlanShowsEachChange(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := exampleCentre(t)
 		before := r.node.Config()
 		r.prune = true
@@ -114,7 +115,7 @@ func TestThePlanShowsEachChange(t *testing.T) {
 }
 
 func TestAChangeAfterThePlanIsNotOverwritten(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		for _, file := range []string{
 			"labels: [{name: Refund, color: blue}]", "rules: []", "bots: [{name: Robin, url: 'https://bot.test/'}]",
 			"labels: [{name: '007', color: pink}, {name: Refund, color: blue}]", // the first write has no effect by then
@@ -134,7 +135,7 @@ func TestAChangeAfterThePlanIsNotOverwritten(t *testing.T) {
 }
 
 func TestPrune(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t, gatewaytest.Seed)
 		const file = "queues: [{name: Other}]\ninboxes: [{name: Shop, style: live, queue: Other}, {name: Help, style: live, queue: Other}]\n"
 		r.prune = true
@@ -171,7 +172,7 @@ func TestPrune(t *testing.T) {
 }
 
 func TestSecrets(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := exampleCentre(t)
 		password := func() string { return slices.Collect(maps.Values(r.node.Config().Mailboxes))[0].Smtp.Server.Password }
 		r.env["SHOP_SMTP_PASSWORD"] = "new"
@@ -202,7 +203,7 @@ func TestSecrets(t *testing.T) {
 }
 
 func TestMovingARuleIsOneWrite(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		file := func(names []string) string {
 			text := "rules:\n"
@@ -227,7 +228,7 @@ func TestMovingARuleIsOneWrite(t *testing.T) {
 
 func TestALargeCentre(t *testing.T) {
 	queues, rules, agents := testlevel.Size(20, 200), testlevel.Size(50, 500), testlevel.Size(100, 5000)
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		var file strings.Builder
 		file.WriteString("queues:\n")
 		for i := range queues {
@@ -253,7 +254,7 @@ func TestALargeCentre(t *testing.T) {
 }
 
 func TestACostlyRuleIsAppliedWithANote(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		file := "rules:\n  - name: Numbers\n    on: customer_message\n    actions: [{do: note, value: Found}]\n    any:\n" +
 			strings.Repeat("      - {field: text, op: matches, value: '.{0,400}\\d{6}'}\n", 2)
@@ -267,7 +268,7 @@ func TestACostlyRuleIsAppliedWithANote(t *testing.T) {
 }
 
 func TestThePlanWarnsOfAConditionThatNeverMatches(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		notes := emptyCentre(t).plan(`rules:
   - {name: Key account, on: started, all: [{field: email, op: is, value: "@big.example"}], actions: [{do: set_priority, value: high}]}
 `).Notes

@@ -3,10 +3,12 @@ package centrefile_test
 import (
 	"strings"
 	"testing"
+
+	"parley/node/nodetest"
 )
 
 func TestTheEmbeddingsServer(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		without := r.export()
 		r.env["KEY"] = "hunter2"

@@ -6,13 +6,15 @@ import (
 	"strings"
 	"testing"
 
+	"parley/node/nodetest"
+
 	"golang.org/x/text/encoding/unicode"
 )
 
 func TestFaultsHaveTheirLines(t *testing.T) {
 	const rule = "rules:\n  - name: R\n    on: started\n    actions:\n"
 	const hours = "queues:\n  - name: A\n    hours:\n"
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := exampleCentre(t)
 		for _, tt := range []struct{ file, want string }{
 			{"inboxes:\n  - name: A\n    style: live\n    queue: Suport", `4: unknown queue "Suport"; did you mean "Support"?`},
@@ -63,7 +65,7 @@ func TestFaultsHaveTheirLines(t *testing.T) {
 }
 
 func TestAliasesOfAliasesAreLimited(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		file := "x-0: &a0 [x, x]\n"
 		for i := range 100 {
 			file += fmt.Sprintf("x-%d: &a%[1]d [*a%[2]d, *a%[2]d]\n", i+1, i)
@@ -75,7 +77,7 @@ func TestAliasesOfAliasesAreLimited(t *testing.T) {
 }
 
 func TestFilesAsPeopleSaveThem(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, file := exampleCentre(t), example(t)
 		utf16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(file)
 		r.must(err)
@@ -99,7 +101,7 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 }
 
 func TestHoursAsPeopleTypeThem(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.apply(`queues: [{name: A, hours: {week: {tue: ["9:00 - 17:00"], wed: [8.30–12.00, "22:00-6:00"]}, holidays: [2027-5-1, 2026-12-24]}}]`)
 		got := r.export()
@@ -112,7 +114,7 @@ func TestHoursAsPeopleTypeThem(t *testing.T) {
 }
 
 func TestVariablesInsideAValue(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.env["SHOP"] = "Nordlicht"
 		shown := r.apply("queues: [{name: \"${SHOP} support\"}]\ninboxes:\n  - name: Shop\n    style: live\n    queue: Nordlicht support\n" +
@@ -134,7 +136,7 @@ func TestTheExampleOfTheManual(t *testing.T) {
 	}
 	_, file, _ := strings.Cut(string(page), "```yaml\n")
 	file, _, _ = strings.Cut(file, "```")
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		if shown := emptyCentre(t).apply(file); !strings.Contains(shown, "7 to create, 1 to change") {
 			t.Error(shown)
 		}

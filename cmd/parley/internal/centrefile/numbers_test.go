@@ -3,6 +3,8 @@ package centrefile_test
 import (
 	"strings"
 	"testing"
+
+	"parley/node/nodetest"
 )
 
 func TestNumbersOfRulesKeepTheirDigits(t *testing.T) {
@@ -17,7 +19,7 @@ rules:
     actions:
       - {do: set_attribute, value: parcel=00340434161094042557}
 `
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		_, err := r.tryPlan(r.api, edit(t, file, "type: text", "type: number"))
 		if err == nil || !strings.Contains(err.Error(), "too many digits") {

@@ -3,10 +3,12 @@ package centrefile_test
 import (
 	"strings"
 	"testing"
+
+	"parley/node/nodetest"
 )
 
 func TestThePasswordOfAnAddressStaysInTheCentre(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.env["PASSWORD"] = "hunter2"
 		const file = `bots: [{name: Robin, url: "https://shop:${PASSWORD}@bot.test/a@b"}]`
@@ -27,7 +29,7 @@ func TestThePasswordOfAnAddressStaysInTheCentre(t *testing.T) {
 }
 
 func TestAPasswordFromAVariableIsEncoded(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		const file = `bots: [{name: Robin, url: "https://shop:${PASSWORD}@bot.test/${PART}"}]`
 		r.env["PART"] = "a/b"

@@ -1,19 +1,14 @@
 package centrefile_test
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"net/http"
-	"net/http/httptest"
+	"errors"
 	"os"
 	"strings"
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"github.com/google/uuid"
-	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors"
 	"parley/actors/actornode"
@@ -23,29 +18,19 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/gateway/rest/openapitest"
-	"parley/internal/outgoing/outgoingtest"
-	"parley/internal/randtest"
+	"parley/node/nodetest"
 )
 
 // rig is a centre behind a gateway, with an API key. Its requests come from another machine, so they have a rate limit.
 type rig struct {
 	t       *testing.T
-	node    *gatewaytest.Node
-	gateway *gateway.Gateway
+	node    *nodetest.Rig
 	token   string
 	env     map[string]string
 	prune   bool
 	limited int // answers with 429
-}
-
-func bubble(t *testing.T, f func(t *testing.T)) {
-	t.Helper()
-	t.Parallel()
-	synctest.Test(t, f)
 }
 
 // emptyCentre has only its first administrator.
@@ -70,18 +55,11 @@ func exampleCentre(t *testing.T) *rig {
 
 func newRig(t *testing.T, seed func(context.Context, *actornode.Node) error) *rig {
 	t.Helper()
-	r := &rig{t: t, node: gatewaytest.Start(t, gatewaytest.Options{Seed: seed, Lists: true}), env: map[string]string{
+	node := nodetest.Start(t, nodetest.Options{Node: gatewaytest.Options{Seed: seed, Lists: true}})
+	r := &rig{t: t, node: node, env: map[string]string{
 		"SHOP_SMTP_PASSWORD": "hunter2", "SHOP_PUSH_SECRET": "hunter2 for the push", "SHOP_SECRET": strings.Repeat("hunter2", 5), "ROBIN_MODEL_KEY": "hunter2",
 	}}
-	r.gateway = gateway.New(gateway.Options{Backend: r.node, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
-		UI: http.NotFoundHandler(), Outgoing: outgoingtest.Client(t, http.NotFoundHandler())})
-	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-		defer cancel()
-		r.gateway.Close(ctx)
-	})
-	r.token = r.node.Token(gatewaytest.Adam, 0, time.Hour)
-	r.useKey("administrator")
+	r.token = node.AdminKey("Files")
 	return r
 }
 
@@ -94,21 +72,13 @@ func (r *rig) useKey(role string) {
 
 // api is client.REST without a socket.
 func (r *rig) api(ctx context.Context, command string, body, ok any) error {
-	data, err := json.Marshal(body)
-	r.must(err)
-	req := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/v1/"+command, bytes.NewReader(data))
-	req.Header.Set("Authorization", "Bearer "+r.token)
-	w := openapitest.Serve(r.t, r.gateway, req)
+	err := r.node.REST(ctx, r.token, command, body, ok)
 	synctest.Wait() // for the indexes
-	if w.Code == http.StatusOK {
-		return json.Unmarshal(w.Body.Bytes(), ok)
-	}
-	refusal := &client.Error{}
-	r.must(json.Unmarshal(w.Body.Bytes(), refusal))
-	if refusal.Message = w.Body.String(); refusal.Code == protocol.RateLimited {
+	refusal, refused := errors.AsType[*client.Error](err)
+	if refused && refusal.Code == protocol.RateLimited {
 		r.limited++
 	}
-	return refusal
+	return err
 }
 
 func (r *rig) must(err error) {

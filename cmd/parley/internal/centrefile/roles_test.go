@@ -5,10 +5,11 @@ import (
 	"testing"
 
 	"parley/engine/centre"
+	"parley/node/nodetest"
 )
 
 func TestCustomRoles(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := exampleCentre(t)
 		file := edit(t, example(t),
 			"roles: []\n", "roles:\n  - name: Trainee\n    base: agent\n    scope: team\n    permissions: [conversation.reply]\n    mask_contacts: true\n",
@@ -35,7 +36,7 @@ teams:
   - {name: North, members: [tom]}
   - {name: South, supervisors: [sue], archived: true}
 `
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.apply(file)
 		for _, tt := range []struct{ old, now, want string }{
@@ -73,7 +74,7 @@ teams:
 }
 
 func TestARoleDoesNotBecomeTheFallbackByItsName(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.apply("roles: [{name: No permissions, base: administrator, scope: all}]")
 		if role := r.node.Config().Roles[centre.FallbackRole]; role != nil {

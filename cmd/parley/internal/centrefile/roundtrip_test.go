@@ -14,6 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/node/nodetest"
 )
 
 // awkwardWords are names that files, YAML or the server give a meaning of their own.
@@ -108,7 +109,7 @@ func TestAnExportThatIsAppliedChangesNothing(t *testing.T) {
 	testlevel.Slow(t)
 	for seed := range testlevel.Size(len(awkwardWords)/namesOfAKind+1, 100) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				from := emptyCentre(t)
 				populate(from, seed)
 				checkRoundTrip(from, emptyCentre(t), false)
@@ -147,7 +148,7 @@ func checkRoundTrip(from, to *rig, whole bool) {
 }
 
 func TestARuleOfAnOldExportKeepsNotifyingOneAgent(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.apply(`
 agents: [{name: Shared, login: supervisors, role: agent}]

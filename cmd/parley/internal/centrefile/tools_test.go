@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 const assistant = `bots:
@@ -52,7 +53,7 @@ func contains(t *testing.T, text string, parts ...string) {
 }
 
 func TestToolsSurviveAnExport(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.env["PASSWORD"] = "hunter2"
 		shown := r.apply(withTools)
@@ -70,7 +71,7 @@ func TestToolsSurviveAnExport(t *testing.T) {
 }
 
 func TestAPlanShowsEachChangeOfATool(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.env["PASSWORD"] = "hunter2"
 		r.apply(withTools)
@@ -93,7 +94,7 @@ func TestAPlanShowsEachChangeOfATool(t *testing.T) {
 }
 
 func TestAFaultOfAToolNamesItsLine(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
 		r.env["PASSWORD"] = "hunter2"
 		for _, c := range []struct{ old, now, want string }{

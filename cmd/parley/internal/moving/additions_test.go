@@ -5,10 +5,11 @@ import (
 
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func TestAdditionsSurviveAMove(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, c := newRig(t), pastChat("mia", day)
 		reply := c.Events[3]
 		c.Events = append(c.Events[:4:4], protocol.ArchivedEvent{Type: "message", At: reply.At + 1, By: "customer", Text: "[Quote]\nGröße: M", Additions: []protocol.Addition{

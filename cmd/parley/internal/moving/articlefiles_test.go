@@ -10,6 +10,7 @@ import (
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func (r *rig) articles() []protocol.ArticleRow {
@@ -17,7 +18,7 @@ func (r *rig) articles() []protocol.ArticleRow {
 }
 
 func TestImportOfAFolder(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, dir := newRig(t), t.TempDir()
 		write := func(file, content string) {
 			must(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, file)), 0o700))
@@ -59,7 +60,7 @@ func TestImportOfAFolder(t *testing.T) {
 }
 
 func TestAMoveKeepsTheHelpCentre(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		var category string
 		for _, name := range []string{"Returns", "Orders", "Returns"} {
@@ -84,7 +85,7 @@ func TestAMoveKeepsTheHelpCentre(t *testing.T) {
 }
 
 func TestZendeskArticlesKeepTheirStructure(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.imports(answers{
 			"/help_center/sections": `{"sections":[{"id":2,"name":"Orders"}]}`,

@@ -11,6 +11,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // page returns the address in an inbox of the article whose text begins with start.
@@ -28,7 +29,7 @@ func (r *rig) page(inbox, start string) string {
 }
 
 func TestLinksFollowAMove(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		b.URL = "http://new.test"
 		a.imports(recordList{{Inbox: "Outlet"}})
@@ -84,7 +85,7 @@ func TestLinksAndEmbeddedPicturesOfOtherProducts(t *testing.T) {
 		}.chatwoot(),
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				r.imports(source, "pictures: 1 created", "problems: 0")
 				all := r.articles()

@@ -9,6 +9,7 @@ import (
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // articleStates returns the titles of all articles with their states.
@@ -21,7 +22,7 @@ func (r *rig) articleStates() string {
 }
 
 func TestAMovePublishesNoArticle(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		for title, state := range map[string]string{"A": "published", "B": "internal", "C": "draft"} {
 			ask[any](a, "put_article", protocol.Article{Title: title, Text: "Text", State: state})
@@ -42,7 +43,7 @@ func TestAMovePublishesNoArticle(t *testing.T) {
 }
 
 func TestArticlesAreExportedFromAReleaseWithoutStates(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		ask[any](r, "put_article", protocol.Article{Title: "Returns", Text: "Within 30 days."})
 		r.API = func(ctx context.Context, command string, body, ok any) error {
@@ -56,7 +57,7 @@ func TestArticlesAreExportedFromAReleaseWithoutStates(t *testing.T) {
 }
 
 func TestZendeskArticles(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.imports(answers{"/help_center/articles": object{"articles": []object{
 			{"title": "A", "body": "Text", "user_segment_id": nil},

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"parley/cmd/parley/internal/moving"
+	"parley/node/nodetest"
 )
 
 // importFiles imports a folder with some files, and returns the output.
@@ -24,7 +25,7 @@ func (r *rig) importFiles(o moving.ArticleOptions, files map[string]string) stri
 }
 
 func TestAPublishedPageThatBecomesADraft(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		o := moving.ArticleOptions{State: "published"}
 		files := map[string]string{"a.md": "a", "b.md": "b", "c.md": "[d](d.md)", "d.md": "{{ d }}"}
@@ -50,7 +51,7 @@ func TestAPublishedPageThatBecomesADraft(t *testing.T) {
 }
 
 func TestLinksThatMakeAPageTooLongAreKept(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		files := map[string]string{
 			"order.md": "Write to us.",

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func chatwootMessage(second, kind int, text string, more ...object) object {
@@ -90,7 +91,7 @@ func (r *rig) outcomes() string {
 
 // A user of the site who types the phone number of somebody else is merged with that contact, but Chatwoot shows them only their chats.
 func TestSigningInShowsNoOtherChannelOfAChatwootContact(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, merged := newRig(t), object{"id": 5, "identifier": "u-17", "phone_number": "+4915550101"}
 		in := func(channel, text string) object {
 			return with(with(chat(0, fromCustomer(0, text)), "sender", merged), "channel", channel)
@@ -130,7 +131,7 @@ func TestChatwootChatsAreAbandonedOnlyIfNobodyAnswered(t *testing.T) {
 			"abandoned 0, by a bot 0, handed over 1, waited 1m0s"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				r.imports(chatwootChats(c.chat).chatwoot(), "conversations: 1 created", "problems: 0")
 				equal(t, r.outcomes(), c.want)
@@ -155,7 +156,7 @@ func TestAChatwootChatWithABotGoesOnBetweenRuns(t *testing.T) {
 		{"handed over", "open", 5, 6, "abandoned 0, by a bot 0, handed over 1, waited 1m0s"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				r.imports(chatwootChats(with(chat(0, messages()[:c.first]...), "status", c.status)).chatwoot(), "conversations: 1 created")
 				r.imports(chatwootChats(chat(9060, messages()[:c.second]...)).chatwoot(), "conversations: 1 updated")
@@ -167,7 +168,7 @@ func TestAChatwootChatWithABotGoesOnBetweenRuns(t *testing.T) {
 }
 
 func TestChatwootContentArrives(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.imports(normalAccount(t, "Chatwoot").chatwoot(), "files: 3 created\n")
 		records := r.exported()
@@ -179,7 +180,7 @@ func TestChatwootContentArrives(t *testing.T) {
 }
 
 func TestChatwootCustomersAreTheSameCustomers(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.imports(normalAccount(t, "Chatwoot").chatwoot(), "customers: 1 created\n")
 		rows := r.rows() // by WhatsApp, by e-mail, on the website
@@ -193,7 +194,7 @@ func TestChatwootCustomersAreTheSameCustomers(t *testing.T) {
 }
 
 func TestAChatwootCustomerOfWhatsAppIsFoundByThePhoneNumber(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRig(t), with(chat(0, fromCustomer(10, "Hello")), "sender", object{"id": 5, "name": "Mia Holm", "phone_number": "+4915550101"})
 		r.imports(chatwootChats(with(c, "channel", "Channel::Whatsapp")).chatwoot(), "problems: 0")
 		mia := r.rows()[0].Contact
@@ -203,7 +204,7 @@ func TestAChatwootCustomerOfWhatsAppIsFoundByThePhoneNumber(t *testing.T) {
 }
 
 func TestASecondRunGivesAChatwootVisitorTheAddress(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for _, visitor := range []object{{"id": 5}, {"id": 5, "name": "Ivy", "email": "ivy@example.org"}} {
 			r.imports(chatwootChats(with(with(chat(0, fromCustomer(10, "Hello")), "status", "open"), "sender", visitor)).chatwoot(), "problems: 0")
@@ -213,7 +214,7 @@ func TestASecondRunGivesAChatwootVisitorTheAddress(t *testing.T) {
 }
 
 func TestChatwootNamesStayDistinct(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		c := with(chat(0, fromCustomer(10, "Hello"), chatwootMessage(11, 1, "What would you like?", object{"content_type": "input_select",
 			"content_attributes": object{"submitted_values": []object{{"title": "A refund", "value": "r"}}}})), "custom_attributes", object{"order_id": "A-1", "order-id": "C-3"})
 		r, a := newRig(t), chatwootChats(with(c, "sender", object{"id": 5, "phone_number": "+49301",
@@ -237,7 +238,7 @@ func TestChatwootNamesStayDistinct(t *testing.T) {
 }
 
 func TestChatwootArticles(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		newRig(t).imports(answers{
 			"/portals":              `{"payload":[{"slug":"old","archived":true},{"slug":"new"}]}`,
 			"/portals/old/articles": `{"payload":[{"id":1,"title":"Old prices","content":"Cheap","status":"published"}]}`,
@@ -258,7 +259,7 @@ func TestChatwootMessagesWithEarlierTimesAreNotSkipped(t *testing.T) {
 }
 
 func TestAFileWithAnExpiredAddressIsReported(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		const storage = "/rails/active_storage/"
 		var files []object
 		for _, name := range []string{"401.png", "403.png", "page.png", "../../api/v1/accounts/7/inboxes"} {

@@ -14,6 +14,7 @@ import (
 
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // chatwootServer answers in the forms of Chatwoot's OpenAPI file.
@@ -116,7 +117,7 @@ func newChatwoot(t *testing.T, conversations int) *chatwootServer {
 }
 
 func TestChatwoot(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, s := newRig(t), newChatwoot(t, 3)
 		s.open = 2
 		s.add(1, 1, "A regular", object{"private": true, "sender": object{"id": 6, "name": "Olaf", "type": "user"}})
@@ -160,7 +161,7 @@ func TestChatwoot(t *testing.T) {
 }
 
 func TestChatwootFetchesALateRating(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, s, answer := newRig(t), newChatwoot(t, 1), object{}
 		s.add(1, 3, "Rate us", object{"content_type": "input_csat", "content_attributes": answer})
 		r.imports(s.source(), "conversations: 1 created")
@@ -171,7 +172,7 @@ func TestChatwootFetchesALateRating(t *testing.T) {
 }
 
 func TestChatwootContinuesAfterFailures(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, s := newRig(t), newChatwoot(t, 110)
 		s.expiresAfter, s.empty = 105, 9
 		out, err := r.tryImport(s.source(), moving.Options{})
@@ -186,7 +187,7 @@ func TestChatwootContinuesAfterFailures(t *testing.T) {
 func TestDaysOfSilenceAreNoHandleTime(t *testing.T) {
 	for _, runs := range []int{1, 2} {
 		t.Run(fmt.Sprint(runs, " runs"), func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r, s := newRig(t), newChatwoot(t, 24)
 				add := func(second, kind int, private bool) {
 					for c := range s.messages {

@@ -13,6 +13,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func differ(t *testing.T, a, b string) {
@@ -27,7 +28,7 @@ func whatsApp(number string) []protocol.ArchivedAddress {
 }
 
 func TestAMovedCustomerIsTheSameCustomer(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a := newRig(t)
 		user := a.signsIn("Shop", "u-17")
 		self, _ := id.Parse(id.Contact, user)
@@ -55,7 +56,7 @@ func TestAMovedCustomerIsTheSameCustomer(t *testing.T) {
 }
 
 func TestAMovedEnteredTicketIsErasedWithItsCustomer(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a := newRig(t)
 		mia := a.mails("Help", "mia@example.org", "By e-mail").Contact
 		ticket := &conv.CreateTicket{Subject: "Entered", Text: "She has called.", Email: "mia@example.org"}
@@ -79,7 +80,7 @@ func TestAMovedEnteredTicketIsErasedWithItsCustomer(t *testing.T) {
 }
 
 func TestACustomerOfAnotherProductIsReachedInEveryChannel(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRig(t), pastChat("mia", day)
 		c.Customer.SiteID, c.Customer.SiteInboxes, c.Customer.Verified, c.Customer.EmailVerified = "u-17", []string{"Shop"}, true, true
 		c.Customer.Addresses = whatsApp("+49 155 50101")
@@ -98,7 +99,7 @@ func TestACustomerOfAnotherProductIsReachedInEveryChannel(t *testing.T) {
 }
 
 func TestHistoryJoinsWhatTheCustomerHasWrittenHere(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, h := newRig(t), history{pastChat("una", day), pastChat("wim", day)}
 		user, phone := r.signsIn("Shop", "u-17"), r.writesByWhatsApp("Shop", "", "4915550101", "Hello").Contact
 		h[0].Customer.SiteID, h[0].Customer.SiteInboxes = "u-17", []string{"Shop"}
@@ -111,7 +112,7 @@ func TestHistoryJoinsWhatTheCustomerHasWrittenHere(t *testing.T) {
 
 // Anybody can type any address, and whoever signs in reads all conversations of the record.
 func TestAnImportGivesNoAccessToTheMailOfAnUnverifiedAddress(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		claims := func(name, address string) protocol.ArchivedConversation {
 			c := pastChat(name, day)
@@ -141,7 +142,7 @@ func TestAnImportGivesNoAccessToTheMailOfAnUnverifiedAddress(t *testing.T) {
 
 // An erasure empties the record, but the user id and the e-mail address still lead to it.
 func TestAnErasedRecordIsGivenToNobodyElse(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, owner := newRig(t), pastChat("yara", day)
 		owner.Customer.SiteID, owner.Customer.SiteInboxes, owner.Customer.EmailVerified = "u-17", []string{"Shop"}, true
 		r.imports(history{owner})
@@ -160,7 +161,7 @@ func TestAnErasedRecordIsGivenToNobodyElse(t *testing.T) {
 }
 
 func TestAnErasedCustomerWhoHasReturnedCanBeMovedAgain(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a := newRig(t)
 		user, mail := a.signsIn("Shop", "u-17"), a.mails("Help", "mia@example.org", "By e-mail").Contact
 		folder, _ := a.export()
@@ -175,7 +176,7 @@ func TestAnErasedCustomerWhoHasReturnedCanBeMovedAgain(t *testing.T) {
 }
 
 func TestALaterRunFillsInEmptyDetails(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRig(t), pastChat("ivy", day)
 		c.Customer.Name, c.Customer.Email, c.EndedAt = "", "", 0
 		r.imports(history{c})
@@ -196,7 +197,7 @@ func TestALaterRunFillsInEmptyDetails(t *testing.T) {
 }
 
 func TestABanHoldsAfterTheMoveUntilItIsLifted(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, until := newRig(t), time.Now().Add(day).UnixMilli()
 		mail := a.mails("Shop", "spam@example.org", "Cheap pills").Contact
 		ask[any](a, "ban", protocol.PutBan{Contact: mail, Reason: "Spam", Range: "203.0.113.0/24"})
@@ -220,7 +221,7 @@ func TestABanHoldsAfterTheMoveUntilItIsLifted(t *testing.T) {
 }
 
 func TestAClusterOfVersion4ReportsWhatItCannotKeep(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRigWith(t, gatewaytest.Options{ClusterVersion: 4}), pastChat("mia", day)
 		c.Customer.Addresses, c.Customer.Ban, c.Muted, c.Events[3].Failed = whatsApp("4915550101"), &protocol.ArchivedBan{}, true, true
 		r.imports(history{c}, "conversations: 1 created", "addresses and ban are left out", "mutes and skills are left out", "failed replies are left out")
@@ -230,7 +231,7 @@ func TestAClusterOfVersion4ReportsWhatItCannotKeep(t *testing.T) {
 }
 
 func TestABotsWorkAndAFailedReplyAreCounted(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, solved, failed := newRig(t), pastChat("bea", day), pastChat("fay", day)
 		at := solved.StartedAt
 		solved.Events = []protocol.ArchivedEvent{

@@ -7,10 +7,11 @@ import (
 
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func TestTheEmbeddingsServerMovesIfItsAddressIsAllowed(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b, strict := newRig(t), newOtherRig(t), newOtherRig(t)
 		ask[any](a, "put_embeddings", protocol.Embeddings{URL: "https://model.test/v1", Model: "small"})
 		folder, _ := a.export()

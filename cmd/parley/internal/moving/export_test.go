@@ -15,6 +15,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // folderOf writes an export with some records.
@@ -63,7 +64,7 @@ func supplierAnswer(at int64) protocol.ArchivedEvent {
 
 // A new field of a conversation or a customer fails this test until it is in the example, and an import keeps it.
 func TestAnImportKeepsEveryFieldOfAnExport(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c, muted := newRig(t), pastChat("mia", day), pastChat("max", 2*day)
 		r.imports(recordList{{Settings: `{agents: [{name: Ida, login: ida, role: agent, skills: [German]}], bots: [{name: Robin, url: "https://bot.test/"}],
 attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order, name: Order, type: text, subject: conversation}]}`}})
@@ -113,7 +114,7 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 }
 
 func TestSnoozesMutesAndSkillsHoldAfterTheMove(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a := newRig(t)
 		ask[any](a, "put_agent", object{"name": "Ida", "login": "ida", "role": "agent", "skills": []object{{"name": "German", "level": 1}}})
 		a.node.Connect(gatewaytest.Ana)
@@ -138,7 +139,7 @@ func TestSnoozesMutesAndSkillsHoldAfterTheMove(t *testing.T) {
 }
 
 func TestViewsAndMentionsNameTheSamePeopleAfterTheMove(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		ida := ask[protocol.VersionOK](a, "put_agent", object{"name": "Ida", "login": "ida", "role": "agent"}).ID
 		team := ask[protocol.VersionOK](a, "put_team", object{"name": "Night (DE)", "members": []string{ida}}).ID
@@ -165,7 +166,7 @@ func TestViewsAndMentionsNameTheSamePeopleAfterTheMove(t *testing.T) {
 }
 
 func TestNeitherAnExportNorAPlanHasThePasswordOfAnAddress(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		const url = "https://shop:hunter2@crm.test/"
 		a, b := newRig(t), newOtherRig(t)
 		settings := fmt.Sprintf("bots: [{name: Robin, url: '%s'}, {name: Aida, model: {name: small, url: '%[1]s'}}]", url)
@@ -186,7 +187,7 @@ func TestNeitherAnExportNorAPlanHasThePasswordOfAnAddress(t *testing.T) {
 }
 
 func TestTheExportOfAnEarlierRelease(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, mia := newRig(t), id.Format(id.Contact, id.ID{1})
 		r.imports(folderOf(t, `{"canned_response":{"short":"ask","text":"Ask @`+id.Format(id.Agent, id.ID{7})+`"}}`,
 			`{"conversation":{"id":"`+id.Format(id.Conversation, id.ID{1})+`","customer":{"id":"`+mia+`","email":"mia@example.org"},"inbox":"Shop",`+
@@ -197,7 +198,7 @@ func TestTheExportOfAnEarlierRelease(t *testing.T) {
 }
 
 func TestUnknownFieldsOfAnExportAreNamedOnce(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		const customer = `{"customer":{"id":"%s","email":"%[1]s@example.org","name":"","shoe":44,"hat":null,"addresses":[{"channel":"whatsapp","id":"49%d","kind":"mobile"}]}}`
 		r.imports(folderOf(t, fmt.Sprintf(customer, "a", 1), fmt.Sprintf(customer, "b", 2), `{"macro":{"name":"Refund"}}`),

@@ -13,10 +13,11 @@ import (
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func TestACentreInUseTakesNoHistoryWithoutItsSettings(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.imports(history{pastChat("test", day)})
 		equal(t, len(r.rows()), 1)
@@ -30,7 +31,7 @@ func TestACentreInUseTakesNoHistoryWithoutItsSettings(t *testing.T) {
 }
 
 func TestImportsTakeTurns(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		article := &moving.Article{Article: protocol.Article{Title: "Returns", Text: "Within 30 days."}}
 		r, source := newRig(t), recordList{{Inbox: "Old shop"}, {Article: article}}
 		other := *r
@@ -58,7 +59,7 @@ func TestImportsTakeTurns(t *testing.T) {
 }
 
 func TestAnImportThatHasLostItsTurnStops(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		var cutOff atomic.Bool
 		r.API = func(ctx context.Context, command string, body, ok any) error {
@@ -81,7 +82,7 @@ func TestAnImportThatHasLostItsTurnStops(t *testing.T) {
 }
 
 func TestWithoutTheLockTheSlowerOfTwoImportsStops(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWith(t, gatewaytest.Options{ClusterVersion: 4})
 		other := *r
 		source := recordList{{Agent: &moving.Agent{Login: "ida"}}, {Team: &moving.Team{Name: "Night", Members: []string{"ida"}}}}
@@ -99,7 +100,7 @@ func TestWithoutTheLockTheSlowerOfTwoImportsStops(t *testing.T) {
 }
 
 func TestAnExportOutlastsAShortOutageAndCleansUpAfterALongOne(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, folder := newRig(t), moving.Folder(t.TempDir())
 		r.imports(history{pastChat("fay", day)})
 		var progress, retries strings.Builder
@@ -119,7 +120,7 @@ func TestAnExportOutlastsAShortOutageAndCleansUpAfterALongOne(t *testing.T) {
 }
 
 func TestLargeFilesAreSentOneAtATime(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, h := newRig(t), history{pastChat("a", day), pastChat("b", day)}
 		for _, c := range h {
 			c.Events[0].Files[0].Hash = strings.Repeat("x", 1<<20+1)

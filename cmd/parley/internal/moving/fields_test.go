@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"parley/cmd/parley/internal/moving"
+	"parley/node/nodetest"
 )
 
 // answers is an account of either product: its answers by path. At any other path it has an empty list or a small file.
@@ -165,7 +166,7 @@ func recordsOf(t *testing.T, s moving.Source) string {
 func TestEachValueIsImportedOrDocumentedAsLeftOut(t *testing.T) {
 	for _, p := range products {
 		t.Run(p.name, func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r, account, documented := newRig(t), normalAccount(t, p.name), documentedLeftOut(t, p.name)
 				r.imports(p.source(account), "conversations: 3 created\n", "problems: 0\n")
 				exported, records := r.exported(), recordsOf(t, p.source(account))
@@ -196,7 +197,7 @@ func TestEachValueIsImportedOrDocumentedAsLeftOut(t *testing.T) {
 }
 
 func TestUnknownFieldsAreNamedOnce(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, a := newRig(t), chatwootChats(chat(0, fromCustomer(0, "Hi")), chat(0, fromCustomer(0, "Hello")))
 		a["/conversations/1/messages"] = `{"payload":[{"id":1,"content":"Hi","mood":"calm","empty":{"a":null},"content_attributes":{"order":7,"items":"none"}}]}`
 		a["/conversations/2/messages"] = `{"payload":[{"id":2,"content":"Hello","mood":"angry","content_attributes":"a text"}]}`

@@ -21,10 +21,11 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/node/nodetest"
 )
 
 func TestAnExportSurvivesTheRoundTrip(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		label := ask[protocol.VersionOK](a, "put_label", object{"name": "Refund", "color": "red"}).ID
 		ask[any](a, "put_attribute", object{"key": "orders", "name": "Orders", "type": "number", "subject": "contact"})
@@ -84,7 +85,7 @@ func TestAnExportSurvivesTheRoundTrip(t *testing.T) {
 }
 
 func TestACannedResponseKeepsTheChoicesThatStillExist(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		reason := object{"key": "reason", "name": "Reason", "type": "choice", "subject": "conversation", "choices": []string{"Late", "=1+1"}}
 		reason["id"] = ask[protocol.VersionOK](a, "put_attribute", reason).ID
@@ -104,7 +105,7 @@ func TestACannedResponseKeepsTheChoicesThatStillExist(t *testing.T) {
 func TestSettingsThatCannotWorkHereAreReported(t *testing.T) {
 	bot := httptest.NewServer(http.NotFoundHandler()) // on loopback, as that of the demo
 	defer bot.Close()
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		ready := time.Now().Add(5 * time.Second) // the lists of a new centre are partial at first
 		r.API = func(ctx context.Context, command string, body, ok any) error {
@@ -124,7 +125,7 @@ func TestSettingsThatCannotWorkHereAreReported(t *testing.T) {
 }
 
 func TestACustomerWithoutConversationsIsFoundAndErased(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.imports(recordList{{Inbox: "Masks cards"}})
 		all := customers([]protocol.ArchivedCustomer{{ID: "gil", Name: "Gil 4242 4242 4242 4242", Email: "gil@example.org"}, {ID: "nobody", Name: "No address"}, {}})
@@ -154,7 +155,7 @@ func TestACustomerWithoutConversationsIsFoundAndErased(t *testing.T) {
 }
 
 func TestListsTellMessagesWithTheSameTimeApart(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRig(t), pastChat("hal", day)
 		c.Events = append(c.Events, c.Events[3])
 		c.Events[4].Text = "Goodbye"
@@ -167,7 +168,7 @@ func TestListsTellMessagesWithTheSameTimeApart(t *testing.T) {
 }
 
 func TestAnIncompleteExportWritesNothing(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newRig(t)
 		a.imports(history{pastChat("fay", day)})
 		folder, records := a.export()
@@ -186,7 +187,7 @@ func TestAnIncompleteExportWritesNothing(t *testing.T) {
 }
 
 func TestImportedHistoryCountsAndStartsNothing(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		ask[any](r, "put_rule", protocol.Rule{Name: "Note", On: "started", Actions: []protocol.Action{{Do: "note", Value: "by a rule"}}})
 		cursor := ask[protocol.EventsOK](r, "events", protocol.ReadEvents{After: protocol.AfterNow}).Cursor
@@ -223,7 +224,7 @@ func TestImportedHistoryCountsAndStartsNothing(t *testing.T) {
 
 // The stream finds a time by a binary search in the log, in which imported events must not count as old.
 func TestAnImportHidesNoEventFromTheStream(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		began := time.Now()
 		r.imports(history{pastChat("fay", 30*day), pastChat("fay", 31*day), pastChat("fay", 32*day)})
@@ -238,7 +239,7 @@ func TestAnImportHidesNoEventFromTheStream(t *testing.T) {
 }
 
 func TestWhatWasErasedDoesNotComeBack(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		h := history{pastChat("alma", day), pastChat("boris", 2*day), pastChat("carla", 3*day), pastChat("dario", 40*day)}
 		r.imports(h)
@@ -269,7 +270,7 @@ func TestWhatWasErasedDoesNotComeBack(t *testing.T) {
 }
 
 func TestAnImportMasksCardNumbers(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		const card = "4242 4242 4242 4242"
 		r, c := newRig(t), pastChat("gus", day)
 		c.Inbox, c.Customer.Name, c.Subject = "Old shop", "Gus "+card, strings.Repeat("x", 185)+" "+card
@@ -284,7 +285,7 @@ func TestAnImportMasksCardNumbers(t *testing.T) {
 }
 
 func TestAnImportMasksIBANs(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		const iban = "GB82 WEST 1234 5698 7654 32"
 		r, c := newRig(t), pastChat("gus", day)
 		ask[any](r, "put_inbox", object{"name": "Bank", "style": "live", "queue": id.Format(id.Queue, gatewaytest.Queue), "redact": []string{"iban"}})
@@ -297,7 +298,7 @@ func TestAnImportMasksIBANs(t *testing.T) {
 }
 
 func TestALaterImportKeepsWhatWasMaskedAndReopens(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRig(t), pastChat("hal", day)
 		r.imports(history{c})
 		ask[any](r, "redact_message", object{"conv": r.rows()[0].Conv, "seq": 2, "ranges": []object{{"start": 13, "end": 17}}})
@@ -309,7 +310,7 @@ func TestALaterImportKeepsWhatWasMaskedAndReopens(t *testing.T) {
 }
 
 func TestALongConversationContinuesAfterAnInterruption(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, c, messages := newRig(t), pastChat("fay", day), testlevel.Size(700, 50_000)
 		c.Events = append(c.Events, protocol.ArchivedEvent{Type: "bot_assigned", At: c.EndedAt, By: "system", Bot: "Robin"}) // whose time is long over
 		for n := range messages {
@@ -340,7 +341,7 @@ func TestALongConversationContinuesAfterAnInterruption(t *testing.T) {
 }
 
 func TestABadConversationDoesNotStopTheOthers(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		h := history{pastChat("a", -day), pastChat("b", day), pastChat("c", day), pastChat("d", day), pastChat("e", day)}
 		h[1].Events[1].Type = "danced"

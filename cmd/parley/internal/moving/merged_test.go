@@ -11,10 +11,11 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func TestMergesHoldAfterTheMove(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		row := func(r *rig, c string) protocol.Row {
 			return ask[protocol.RowOK](r, "view", object{"conv": c}).Row
@@ -53,7 +54,7 @@ func TestMergesHoldAfterTheMove(t *testing.T) {
 // Cluster version 6 stores later messages in the target.
 // The merge is undone before the move, so only the messages connect the two conversations.
 func TestAMovedNoteIsErasedWithTheConversationThatHasPassedItOn(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRigWith(t, gatewaytest.Options{ClusterVersion: conversation.MergeSince}), newOtherRig(t)
 		customer := id.ID{1: 9}
 		chat := a.node.Begin(customer, "Cy", "Where is my tent?")
@@ -84,7 +85,7 @@ func TestAMovedNoteIsErasedWithTheConversationThatHasPassedItOn(t *testing.T) {
 
 // Cluster version 6 continues a side conversation in the target.
 func TestAMovedSideMessageIsErasedWithTheConversationInWhichItsThreadBegan(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		old := gatewaytest.Options{
 			ClusterVersion: conversation.MergeSince, Handlers: gatewaytest.DiscardMail(),
 		}

@@ -3,12 +3,14 @@ package moving_test
 import (
 	"encoding/json"
 	"testing"
+
+	"parley/node/nodetest"
 )
 
 const parcelNumber = json.Number("340434161094042557")
 
 func TestChatwootNumbersKeepTheirDigits(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		answer := object{"submitted_values": []object{{"name": "Parcel", "value": parcelNumber}}}
 		form := chatwootMessage(11, 1, "Which one?", object{"content_type": "form", "content_attributes": answer})
 		c := chat(0, fromCustomer(10, "Hello"), form)
@@ -22,7 +24,7 @@ func TestChatwootNumbersKeepTheirDigits(t *testing.T) {
 }
 
 func TestZendeskNumbersKeepTheirDigits(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, a := newRig(t), normalAccount(t, "Zendesk")
 		ticket := a["/incremental/tickets/cursor"].(object)["tickets"].([]any)[0].(object)
 		ticket["custom_fields"] = []object{{"id": 9, "value": parcelNumber}}

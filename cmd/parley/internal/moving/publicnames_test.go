@@ -6,10 +6,11 @@ import (
 
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 func TestSkippedSettingsStillGiveTheNamesThatCustomersRead(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		from, to := newRig(t), newOtherRig(t)
 		chat := pastChat("kim", day)
 		chat.Inbox, chat.Events[2].Agent, chat.Events[3].Author = "Lamps (old)", "i.berg", "i.berg"
@@ -39,7 +40,7 @@ func TestSkippedSettingsStillGiveTheNamesThatCustomersRead(t *testing.T) {
 }
 
 func TestSkippedSettingsNeedNotBeValid(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		export := recordList{{Settings: "agents: ["}, {Label: "Refund"}}
 		out, err := newRig(t).tryImport(export, moving.Options{SkipSettings: true})
 		must(t, err)

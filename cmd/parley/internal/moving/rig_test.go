@@ -12,26 +12,15 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
-
-	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/client"
 	"parley/cmd/parley/internal/moving"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/gateway/rest/openapitest"
-	"parley/internal/outgoing"
 	"parley/internal/randtest"
+	"parley/node/nodetest"
 )
-
-func bubble(t *testing.T, f func(t *testing.T)) {
-	t.Helper()
-	t.Parallel()
-	synctest.Test(t, f)
-}
 
 // inMemory answers requests to any host without a socket.
 type inMemory struct{ http.Handler }
@@ -48,9 +37,8 @@ func clientOf(h http.Handler) *http.Client { return &http.Client{Transport: inMe
 // rig is the centre of gatewaytest with an API key. Its requests have a rate limit.
 type rig struct {
 	moving.Centre
-	t       *testing.T
-	node    *gatewaytest.Node
-	gateway *gateway.Gateway
+	t    *testing.T
+	node *nodetest.Rig
 }
 
 func newRig(t *testing.T) *rig {
@@ -67,20 +55,11 @@ func newOtherRig(t *testing.T) *rig {
 func newRigWith(t *testing.T, o gatewaytest.Options) *rig {
 	t.Helper()
 	o.Lists = true
-	r := &rig{t: t, node: gatewaytest.Start(t, o)}
-	g := gateway.New(gateway.Options{Backend: r.node, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
-		UI: http.NotFoundHandler(), Outgoing: outgoing.New(outgoing.Options{Transport: inMemory{http.NotFoundHandler()}})})
-	r.gateway = g
-	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-		defer cancel()
-		g.Close(ctx)
-	})
+	r := &rig{t: t, node: nodetest.Start(t, nodetest.Options{Node: o})}
 	checked := http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-		*w.(*httptest.ResponseRecorder) = *openapitest.Serve(t, g, req)
+		*w.(*httptest.ResponseRecorder) = *r.node.Serve(req)
 	})
-	r.Centre = moving.Centre{API: r.send, HTTP: clientOf(checked), URL: "http://parley.test", Token: r.node.Token(gatewaytest.Adam, 0, time.Hour)}
-	r.Token = ask[struct{ Token string }](r, "create_api_key", object{"name": "Moving", "role": "administrator"}).Token
+	r.Centre = moving.Centre{API: r.send, HTTP: clientOf(checked), URL: "http://parley.test", Token: r.node.AdminKey("Moving")}
 	return r
 }
 

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // withTools has an assistant in the inbox Shop, whose tools have two addresses.
@@ -31,7 +32,7 @@ bots:
 }
 
 func TestToolsMoveAndTheirCallsBecomePlainNotes(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		a, b := newRig(t), newOtherRig(t)
 		a.imports(withTools("https://shop.test/refund", "https://shop.test/order"), "problems: 0")
 		before := ask[protocol.BotsOK](a, "bots", object{}).Bots[0]
@@ -59,7 +60,7 @@ func TestToolsMoveAndTheirCallsBecomePlainNotes(t *testing.T) {
 func TestAnAssistantWhoseToolsCannotWorkHereIsDisabled(t *testing.T) {
 	shop := httptest.NewServer(http.NotFoundHandler()) // on loopback, which the centre does not allow
 	defer shop.Close()
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		refused, redacted := newRig(t), newRig(t)
 		refused.imports(withTools(shop.URL, shop.URL), "for its tool refund", "for its tool order", "problems: 2")
 		redacted.imports(withTools("https://REDACTED@shop.test/", "https://shop.test/"), `"Aida" does not work`)

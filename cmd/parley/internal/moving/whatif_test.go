@@ -12,6 +12,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/callcentretest"
+	"parley/node/nodetest"
 )
 
 // callLog returns the records of a call log. Every other agent has left, and is a member of no queue.
@@ -36,7 +37,7 @@ func callLog(centre callcentretest.Centre, log []callcentretest.Call, midnight t
 }
 
 func TestWhatIfOnThreeDaysOfAnImportedCallCentre(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, centre, midnight := newRig(t), callcentretest.Bank(), time.Now().Truncate(day).Add(-4*day)
 		centre.PerHour = centre.PerHour[:4] // the mornings
 		log := centre.Run(3, 7)

@@ -6,10 +6,12 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"parley/node/nodetest"
 )
 
 func TestZendeskTicketsOfAIAgentsArriveAndCountForTheBot(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, a := newRig(t), normalAccount(t, "Zendesk")
 		const export = "/incremental/tickets/cursor"
 		second := a[export]
@@ -32,7 +34,7 @@ func TestZendeskTicketsOfAIAgentsArriveAndCountForTheBot(t *testing.T) {
 func TestZendeskCustomersAreTheSameCustomers(t *testing.T) {
 	for _, verified := range []bool{true, false} {
 		t.Run(fmt.Sprint("verified ", verified), func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
+			nodetest.Bubble(t, func(t *testing.T) {
 				r, a := newRig(t), normalAccount(t, "Zendesk")
 				mia := a["/users/show_many"].(object)["users"].([]any)[0].(object)
 				mia["verified"], mia["active"] = verified, true
@@ -51,7 +53,7 @@ func TestZendeskCustomersAreTheSameCustomers(t *testing.T) {
 }
 
 func TestAZendeskEndUserWhoHadALaterTicketWasAnAgent(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, a := newRig(t), normalAccount(t, "Zendesk")
 		a["/incremental/tickets/cursor"].(object)["tickets"].([]any)[1].(object)["assignee_id"] = 30
 		r.imports(a.zendesk(), "problems: 0")
@@ -60,7 +62,7 @@ func TestAZendeskEndUserWhoHadALaterTicketWasAnAgent(t *testing.T) {
 }
 
 func TestZendeskNamesAndLongTexts(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, a := newRig(t), normalAccount(t, "Zendesk")
 		a["/groups"] = `{"groups":[{"id":5,"name":"Sales"},{"id":4,"name":"Sales"}]}`
 		a["/macros"] = `{"macros":[{"title":"Gone","active":true,"restriction":{"type":"Group","id":9},"actions":[{"field":"comment_value","value":"For one group"}]},

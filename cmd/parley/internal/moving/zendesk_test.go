@@ -13,6 +13,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/node/nodetest"
 )
 
 // zendeskServer answers in the forms of the fixtures of github.com/nukosuke/go-zendesk. Its tokens last 30 s.
@@ -91,7 +92,7 @@ func newZendesk() *zendeskServer {
 }
 
 func TestZendesk(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, s := newRig(t), newZendesk()
 		_, err := r.tryImport(s.source("wrong"), moving.Options{})
 		has(t, fmt.Sprint(err), "check its identifier and secret")
@@ -143,7 +144,7 @@ func (s *zendeskServer) addChat(n int, channel string, created time.Time) string
 }
 
 func TestZendeskChatsCountInStaffingAndWhatIf(t *testing.T) {
-	bubble(t, func(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
 		r, s := newRig(t), newZendesk()
 		var tickets []string
 		for n := range 25 {

@@ -18,10 +18,10 @@ import (
 	"parley/client"
 	"parley/cluster/journal"
 	"parley/demo"
-	"parley/gateway"
 	"parley/integration/mail/mailtest"
 	"parley/integration/mail/send"
 	"parley/node"
+	"parley/node/app"
 	"parley/node/config"
 )
 
@@ -66,9 +66,9 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 		Config: conf, Clients: newLagging(l, c), Version: "test", Now: c.now, Rand: rand.Reader, FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
 		Journal: func(o *journal.Options) { o.MemTableBytes, o.CacheBytes = 1<<20, 1<<20 },
 		Mail:    func(o *send.Options) { o.TLS, o.Resolver, o.Providers = c.mail.TLS, c.mail, c.mail.Providers() },
-		Gateway: func(o *gateway.Options) {
+		App: func(o *app.Options) {
 			o.Limits.Messages, o.Limits.Burst, o.Limits.Commands = 1000, 1000, 1000 // a test writes a long conversation at once
-			o.Push = gateway.Push{}                                                 // nothing is sent to the push services of browsers
+			o.Push = app.Push{}                                                     // nothing is sent to the push services of browsers
 		},
 	})
 	if err != nil {

@@ -1,6 +1,12 @@
-package gateway
+package app
 
-import "github.com/prometheus/client_golang/prometheus"
+import (
+	"log/slog"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/internal/panics"
+)
 
 // modelMetrics returns integrations.Options.ModelUsed. r may be nil.
 func modelMetrics(r prometheus.Registerer) func(result string, tokens int) {
@@ -27,4 +33,15 @@ func meaningMetrics(r prometheus.Registerer) func(result string) {
 		r.MustRegister(searches)
 	}
 	return func(result string) { searches.WithLabelValues(result).Inc() }
+}
+
+// panicReporter returns service.Env.Panics. r may be nil.
+func panicReporter(log *slog.Logger, r prometheus.Registerer) *panics.Reporter {
+	count := prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "parley_request_panics_total", Help: "Requests over HTTP or WebSocket that panicked.",
+	})
+	if r != nil {
+		r.MustRegister(count)
+	}
+	return &panics.Reporter{Logger: log, Count: count.Inc}
 }
