@@ -83,7 +83,7 @@ func New(o Options) *Gateway {
 	g.proxies = &proxies{trusted: o.Proxies, log: s.Logger}
 	g.live = live.New(s.Env, o.Registerer)
 	g.sessions = session.New(session.Options{
-		Env: s.Env, Hub: o.Hub, Live: g.live, Auth: o.Auth, HasArticles: s.Conversations.HasArticles,
+		Env: s.Env, Hub: o.Hub, Live: g.live, Auth: o.Auth, HasArticles: s.Articles.HasArticles,
 		Limits: limits.Limits, Starts: starts, Reconnect: limits.Reconnect,
 		OtherGateways: o.OtherGateways, PageOrigins: pageOrigins, Epoch: o.Epoch,
 		Rand: o.Rand, Logger: s.Logger, Registerer: o.Registerer,
@@ -95,13 +95,13 @@ func New(o Options) *Gateway {
 	})
 	g.mux.Handle("/ws", g.sessions)
 	g.mux.Handle("/api/", g.api)
-	g.mux.Handle("GET /pictures/{article}/{name}", newPictures(s.Conversations, limits.PagesMinute))
+	g.mux.Handle("GET /pictures/{article}/{name}", newPictures(s.Articles, limits.PagesMinute))
 	g.mux.Handle(accounts.SCIMPath+"/", scim.Handler(s.Accounts, o.Rand))
 	g.mux.HandleFunc("GET /proactive.js", g.proactive)
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
 	g.mux.HandleFunc("GET /proactive-shown.js", g.proactiveShown)
 	g.mux.HandleFunc("GET /chat/{inbox}", g.hosted)
-	helpcentre.Register(g.mux, s.Conversations, limits.PagesMinute, o.Registerer)
+	helpcentre.Register(g.mux, s.Articles, limits.PagesMinute, o.Registerer)
 	g.mux.HandleFunc("/", g.pages)
 	return g
 }

@@ -9,7 +9,7 @@ import (
 
 	"parley/gateway/protocol"
 	"parley/gateway/session"
-	"parley/service/conversations"
+	"parley/service/articles"
 	"parley/service/limit"
 )
 
@@ -19,13 +19,13 @@ const pictureWithin = 10 * time.Second
 // picturesPerPage is how many more pictures than public pages an address may request.
 const picturesPerPage = 20
 
-// pictures serves the pictures of articles at the URLs of conversations.PictureURLs.
+// pictures serves the pictures of articles at the URLs of articles.PictureURLs.
 type pictures struct {
-	svc      *conversations.Service
+	svc      *articles.Service
 	requests limit.Buckets[netip.Addr]
 }
 
-func newPictures(svc *conversations.Service, pagesPerMinute int) *pictures {
+func newPictures(svc *articles.Service, pagesPerMinute int) *pictures {
 	p := &pictures{svc: svc}
 	p.requests.Rate = picturesPerPage * float64(pagesPerMinute) / 60
 	p.requests.Burst = picturesPerPage * max(1, pagesPerMinute/6)

@@ -57,7 +57,7 @@ func (n *Node) clientHandler(registry prometheus.Registerer) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", gateway)
 	mux.Handle("POST /mail/{inbox}", gateway.Recovering(n.startMail(registry)))
-	mux.Handle(protocol.WhatsAppCallback, gateway.Recovering(n.senders.WhatsApp.Webhook(n.app.Integrations)))
+	mux.Handle(protocol.WhatsAppCallback, gateway.Recovering(n.senders.WhatsApp.Webhook(n.app.Channels)))
 	if n.opts.Middleware != nil {
 		return n.opts.Middleware(mux)
 	}

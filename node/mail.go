@@ -13,7 +13,7 @@ import (
 func (n *Node) startMail(registry prometheus.Registerer) http.Handler {
 	sender := n.senders.Mail
 	in, fetcher := mail.Receive(mail.Options{
-		Backend: n.actors, Service: n.app.Integrations, Upload: int64(n.conf.Limits.Upload),
+		Backend: n.actors, Service: n.app.Channels, Upload: int64(n.conf.Limits.Upload),
 		TLS: sender.TLS, OAuth: sender.OAuth, Now: n.opts.Now, Logger: n.log, Registerer: registry,
 		Leads: func(inbox id.ID) bool {
 			return !n.Paused() && n.replicas.Term(id.ShardOf(id.Mailbox, inbox, n.replicas.Shards())) != 0

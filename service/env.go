@@ -53,6 +53,7 @@ type Env struct {
 	// Panics records the panics of requests; nil: they are not recovered.
 	Panics *panics.Reporter
 
+	uses       uses
 	uniques    atomic.Uint64 // counts the calls of Unique
 	thresholds thresholdLog
 }

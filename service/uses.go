@@ -1,17 +1,15 @@
-package conversations
+package service
 
 import (
 	"sync"
 	"time"
 
 	"parley/actors"
-	"parley/engine/answers"
 	"parley/engine/articles"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ans"
 	"parley/engine/msg/art"
-	"parley/service"
 )
 
 // usesEvery is how long uses are gathered before they are written.
@@ -28,23 +26,24 @@ type uses struct {
 // tally is what was counted for one canned response or article.
 type tally struct{ uses, helpful, unhelpful uint64 }
 
-func (svc *Service) addUse(home id.Ref, answer id.ID) { svc.addTally(home, answer, tally{uses: 1}) }
+// CountUse counts the use of a canned response or of an article, which the entity home keeps.
+func (e *Env) CountUse(home id.Ref, answer id.ID) { e.addTally(home, answer, tally{uses: 1}) }
 
 // CountVote counts a reader's answer to whether an article was helpful.
-func (svc *Service) CountVote(article id.ID, helpful bool) {
+func (e *Env) CountVote(article id.ID, helpful bool) {
 	vote := tally{unhelpful: 1}
 	if helpful {
 		vote = tally{helpful: 1}
 	}
-	svc.addTally(articles.Base, article, vote)
+	e.addTally(articles.Base, article, vote)
 }
 
-func (svc *Service) addTally(home id.Ref, of id.ID, t tally) {
-	u := &svc.uses
+func (e *Env) addTally(home id.Ref, of id.ID, t tally) {
+	u := &e.uses
 	u.Lock()
 	defer u.Unlock()
 	if u.timer == nil {
-		u.counts, u.timer = map[id.Ref]map[id.ID]tally{}, time.AfterFunc(usesEvery, svc.FlushUses)
+		u.counts, u.timer = map[id.Ref]map[id.ID]tally{}, time.AfterFunc(usesEvery, e.FlushUses)
 	}
 	if u.counts[home] == nil {
 		u.counts[home] = map[id.ID]tally{}
@@ -54,8 +53,8 @@ func (svc *Service) addTally(home id.Ref, of id.ID, t tally) {
 }
 
 // FlushUses writes what was counted. Nobody waits for it, and what cannot be written is lost.
-func (svc *Service) FlushUses() {
-	u := &svc.uses
+func (e *Env) FlushUses() {
+	u := &e.uses
 	u.Lock()
 	counts := u.counts
 	if u.timer != nil {
@@ -64,7 +63,7 @@ func (svc *Service) FlushUses() {
 	u.counts, u.timer = nil, nil
 	u.Unlock()
 	for home, of := range counts {
-		svc.Backend.Ask(actors.Ask{Target: home, By: event.System, Done: func(actors.Answer) {}, Body: counting(home, of)})
+		e.Backend.Ask(actors.Ask{Target: home, By: event.System, Done: func(actors.Answer) {}, Body: counting(home, of)})
 	}
 }
 
@@ -81,15 +80,4 @@ func counting(home id.Ref, of map[id.ID]tally) event.Message {
 		return &art.Command{Body: &art.Command_Count{Count: count}}
 	}
 	return &ans.Command{Body: &ans.Command_Use{Use: use}}
-}
-
-// countUse has a message that came from a canned response counted once it is accepted.
-func (svc *Service) countUse(x *service.Exec, answer id.ID, ok func(event.Message) any) func(event.Message) any {
-	if answer.IsZero() {
-		return ok
-	}
-	return func(reply event.Message) any {
-		svc.addUse(answers.Home(answer, x.Caller.ID), answer)
-		return ok(reply)
-	}
 }

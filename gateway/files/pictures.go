@@ -10,14 +10,14 @@ import (
 	"parley/internal/pixels"
 )
 
-// PictureLimit implements conversations.Pictures.
+// PictureLimit implements articles.Pictures.
 func (s *Store) PictureLimit() (int64, *protocol.Error) {
 	limit := min(s.Bytes, protocol.MaxPictureBytes)
 	return limit, protocol.NewError(protocol.TooLarge).With("limit", limit).
 		Say("A picture can have up to %.3g MB. Save it in a smaller size.", float64(limit)/(1<<20))
 }
 
-// PutPicture implements conversations.Pictures.
+// PutPicture implements articles.Pictures.
 func (s *Store) PutPicture(content []byte) (hash [32]byte, _ *protocol.Error) {
 	limit, tooLarge := s.PictureLimit()
 	if int64(len(content)) > limit {
@@ -51,7 +51,7 @@ func checkPicture(content []byte) *protocol.Error {
 	return nil
 }
 
-// OpenPicture implements conversations.Pictures.
+// OpenPicture implements articles.Pictures.
 func (s *Store) OpenPicture(hash [32]byte) (io.ReadSeekCloser, string, *protocol.Error) {
 	f, kind, err := s.open(articles.Base.ID, hash)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"parley/engine/locale"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/conversations"
+	"parley/service/articles"
 	"parley/service/document"
 )
 
@@ -117,7 +117,7 @@ func (b *builder) setLanguage(content string) {
 // browse adds articles in the reader's language to the page, and reports whether there are more.
 func (b *builder) browse(ctx context.Context, find *protocol.BrowseArticles) (bool, *protocol.Error) {
 	find.Language = strings.Trim(b.Chosen+","+b.req.accepted, ",")
-	found, err := conversations.BrowseArticles(ctx, b.env, id.FromBytes(b.inbox.Id), find)
+	found, err := articles.Browse(ctx, b.env, id.FromBytes(b.inbox.Id), find)
 	if err != nil {
 		return false, err
 	}
@@ -190,7 +190,7 @@ func (b *builder) setAlternates() {
 
 // article builds the page of an article.
 func (b *builder) article(ctx context.Context) *protocol.Error {
-	a, err := conversations.PublicArticle(ctx, b.env.Backend, id.FromBytes(b.inbox.Id), b.req.article)
+	a, err := service.PublicArticle(ctx, b.env.Backend, id.FromBytes(b.inbox.Id), b.req.article)
 	if err != nil {
 		b.Title = b.Words.NoArticle
 		return err
@@ -214,7 +214,7 @@ func (b *builder) article(ctx context.Context) *protocol.Error {
 	b.Article = &article{
 		ID:         name,
 		Language:   a.Language,
-		HTML:       template.HTML(conversations.ArticleHTML(b.env, a, b.root)),
+		HTML:       template.HTML(articles.HTML(b.env, a, b.root)),
 		Contents:   contentsOf(text),
 		Voted:      b.req.voted,
 		TakesVotes: takesVotes(b.env),

@@ -19,7 +19,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
-	"parley/service/conversations"
+	"parley/service/articles"
 	"parley/service/limit"
 )
 
@@ -31,7 +31,7 @@ const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' da
 
 // server caches the pages, and limits the requests of each address.
 type server struct {
-	svc      *conversations.Service
+	svc      *articles.Service
 	cache    pageCache
 	voters   voters
 	requests limit.Buckets[netip.Addr]
@@ -41,7 +41,7 @@ type server struct {
 
 // Register adds the routes below /articles/ and /rate/.
 // perMinute limits the requests of one address.
-func Register(mux *http.ServeMux, svc *conversations.Service, perMinute int, r prometheus.Registerer) {
+func Register(mux *http.ServeMux, svc *articles.Service, perMinute int, r prometheus.Registerer) {
 	s := &server{svc: svc}
 	s.answers = promauto.With(r).NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_public_pages_total",

@@ -10,7 +10,7 @@ import (
 	"parley/engine/locale"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/conversations"
+	"parley/service/articles"
 )
 
 const (
@@ -37,7 +37,7 @@ type sitemapURL struct {
 
 // sitemap lists the home page, the categories and the articles of an inbox in all languages.
 func sitemap(ctx context.Context, env *service.Env, inbox id.ID) (*renderedPage, *protocol.Error) {
-	all, failed := conversations.AllPublicArticles(ctx, env.Backend, inbox)
+	all, failed := articles.AllPublic(ctx, env.Backend, inbox)
 	if failed != nil {
 		return nil, failed
 	}

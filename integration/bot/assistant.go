@@ -11,19 +11,19 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/service/integrations"
+	"parley/service/assistant"
 )
 
 // Assistants runs the bots that have a model. Its zero value is ready.
 type Assistants struct {
-	svc atomic.Pointer[integrations.Service]
+	svc atomic.Pointer[assistant.Service]
 }
 
 // Start lets the assistants work. Effects can be executed before a node has its service, and wait until then.
-func (a *Assistants) Start(svc *integrations.Service) { a.svc.Store(svc) }
+func (a *Assistants) Start(svc *assistant.Service) { a.svc.Store(svc) }
 
 // service returns the service. Errors: ErrFailed if a is nil, actors.ErrBusy before Start.
-func (a *Assistants) service() (*integrations.Service, error) {
+func (a *Assistants) service() (*assistant.Service, error) {
 	if a == nil {
 		return nil, ErrFailed
 	}
@@ -63,7 +63,7 @@ func (a *Assistants) answer(ctx context.Context, bot *centre.Integration, v *con
 		return err
 	}
 	err = svc.AnswerTurn(ctx, bot, v)
-	if !errors.Is(err, integrations.ErrNoAnswer) {
+	if !errors.Is(err, assistant.ErrNoAnswer) {
 		return err
 	}
 	svc.Logger.Warn("an assistant has failed, and its conversation goes to the queue", "bot", bot.Ref().String(), "conv", id.Format(id.Conversation, id.FromBytes(v.Id)), "err", err)

@@ -256,7 +256,7 @@ func TestAnAssistantAnswersATurnOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := view.(*conv.View)
-		env, bot := r.App.Integrations, r.Config().ActiveBot(id.FromBytes(v.Bot.Id))
+		env, bot := r.App.Assistant, r.Config().ActiveBot(id.FromBytes(v.Bot.Id))
 		r.model.Script(ot.Steps(ot.Text("Lost"), ot.Hang), ot.Steps(ot.Text("Twice."), ot.Pause(10*time.Second), ot.Finish("stop")))
 		deposed, cancel := context.WithTimeout(r.t.Context(), time.Second)
 		defer cancel()

@@ -10,7 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/service/integrations"
+	"parley/service/assistant"
 )
 
 // maxOfferAge is how many public events before a press are searched for its button.
@@ -32,7 +32,7 @@ func (b *Bots) addProofs(ctx context.Context, data *protocol.ConvData, v *conv.V
 		}
 		data.ValueOffered = &offered
 	}
-	data.Customer, err = integrations.ProvenCustomer(ctx, b.Hooks.Backend, v)
+	data.Customer, err = assistant.ProvenCustomer(ctx, b.Hooks.Backend, v)
 	return err
 }
 

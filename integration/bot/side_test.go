@@ -49,7 +49,7 @@ func (r *rig) markedSide(c string) string {
 		Conv: c, To: []string{address}, Cc: []string{"c" + address}, Bcc: []string{"b" + address},
 		Subject: sideMarker, Text: sideMarker, Files: []protocol.File{file},
 	})
-	svc := r.App.Integrations
+	svc := r.App.Channels
 	target, err := svc.LocateSide(r.t.Context(), refOf(c).ID, 1, false)
 	if err == nil {
 		err = svc.AddSideReply(r.t.Context(), id.ID{}, target, &conv.Post{

@@ -24,13 +24,13 @@ import (
 	"parley/integration/mail/receive"
 	"parley/integration/mail/send"
 	"parley/service"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 // Options configure the receiving of e-mail. All fields but TLS are required.
 type Options struct {
 	Backend    *actornode.Node
-	Service    *integrations.Service
+	Service    *channels.Service
 	Leads      func(inbox id.ID) bool // whether this node reads the mailbox of an inbox
 	TLS        *tls.Config            // for connections to mail servers; nil: the certificates of the system
 	OAuth      *oauth.Client          // that of the sender, because both may use the same refresh token

@@ -22,7 +22,7 @@ func TestNoSideConversationReachesAConnector(t *testing.T) {
 			Conv: c, To: []string{address}, Subject: marker, Text: marker, Files: files,
 		})
 		answer := func() string {
-			svc := r.App.Integrations
+			svc := r.App.Channels
 			began, _ := id.Parse(id.Conversation, c)
 			target, err := svc.LocateSide(r.t.Context(), began, 1, false)
 			if err == nil {

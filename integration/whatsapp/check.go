@@ -13,7 +13,7 @@ import (
 // testWithin leaves time to answer the command if Meta does not answer.
 const testWithin = 20 * time.Second
 
-// Test implements integrations.WhatsApp.
+// Test implements channels.WhatsApp.
 func (c *Channel) Test(ctx context.Context, channel *centre.Integration) (all []protocol.ChannelFinding) {
 	add := func(check string, ok bool, found string, err error) {
 		if err != nil {

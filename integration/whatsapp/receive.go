@@ -18,7 +18,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/integration/whatsapp/cloudapi"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 const (
@@ -29,11 +29,11 @@ const (
 )
 
 // Webhook returns the handler of the callback URL. It answers 200 only when everything is stored, because Meta repeats any other request.
-func (c *Channel) Webhook(svc *integrations.Service) http.Handler { return receiver{c, svc} }
+func (c *Channel) Webhook(svc *channels.Service) http.Handler { return receiver{c, svc} }
 
 type receiver struct {
 	*Channel
-	svc *integrations.Service
+	svc *channels.Service
 }
 
 func (h receiver) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -141,7 +141,7 @@ func (h receiver) store(ctx context.Context, channel *centre.Integration, n clou
 }
 
 func (h receiver) status(ctx context.Context, channel *centre.Integration, s cloudapi.Status) *protocol.Error {
-	news := &conv.Delivery{State: integrations.ReportedStates[s.State], Detail: s.Reason, Keys: [][]byte{integrations.MessageKey(h.Backend, channel, s.ID)}}
+	news := &conv.Delivery{State: channels.ReportedStates[s.State], Detail: s.Reason, Keys: [][]byte{channels.MessageKey(h.Backend, channel, s.ID)}}
 	reply, part := strings.CutSuffix(s.Reference, partSuffix)
 	if part {
 		if news.State != conv.DeliveryState_DELIVERY_FAILED {
@@ -164,7 +164,7 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 		}
 		switch data, err := h.download(ctx, channel, m.Media); {
 		case err == nil:
-			in.Files = []integrations.IncomingFile{{Name: m.Media.Name, Content: data}}
+			in.Files = []channels.IncomingFile{{Name: m.Media.Name, Content: data}}
 		case errors.Is(err, errPaused) || cloudapi.OutcomeOf(err) == cloudapi.Retry && h.Now().Sub(m.At) < waitForFile:
 			return err
 		default:
@@ -191,7 +191,7 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 }
 
 // incoming returns a message without its file. The user id is preferred to the phone number, because every customer has one.
-func incoming(m cloudapi.Message) *integrations.Incoming {
+func incoming(m cloudapi.Message) *channels.Incoming {
 	var p conv.Post
 	for _, part := range m.Parts {
 		if part.Kind == conv.Addition_NONE || part.Kind == conv.Addition_FORWARD || part.Kind == conv.Addition_EDIT {
@@ -199,7 +199,7 @@ func incoming(m cloudapi.Message) *integrations.Incoming {
 		}
 		p.Append(part.Kind, part.Label, part.Text, conversation.MaxText)
 	}
-	in := &integrations.Incoming{
+	in := &channels.Incoming{
 		ID: m.ID, From: cmp.Or(m.From.UserID, m.From.Phone), Alias: m.From.Phone, Name: m.From.Name, At: m.At, Notice: m.Notice, Reaction: m.Reaction, AliasMayPass: true,
 		Text: p.Text, Additions: p.Additions, RefersTo: m.RefersTo, Value: fmt.Sprintf("%.*s", conversation.MaxChoiceValue, m.Choice),
 	}

@@ -58,7 +58,7 @@ func inRig(t *testing.T, play func(r *rig)) {
 			},
 			App: func(o *app.Options) { o.Limits.Commands = 10_000 },
 		})
-		r.webhook = r.Senders.WhatsApp.Webhook(r.App.Integrations)
+		r.webhook = r.Senders.WhatsApp.Webhook(r.App.Channels)
 		r.admin = r.AdminKey("Script")
 		done[any](r, "put_channel", settings(protocol.PutWhatsApp{
 			AccountID: meta.AccountID, PhoneNumberID: meta.PhoneNumberID, AccessToken: meta.AccessToken, AppSecret: meta.AppSecret, GraphURL: new("http://graph.test/" + meta.Version),

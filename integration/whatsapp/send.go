@@ -18,7 +18,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/integration/messaging"
 	"parley/integration/whatsapp/cloudapi"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 const (
@@ -116,7 +116,7 @@ func (c *Channel) send(ctx context.Context, r *messaging.Reply, p *progress) err
 		if err != nil {
 			return err
 		}
-		p.keys = append(p.keys, integrations.MessageKey(c.Backend, r.Channel, sent))
+		p.keys = append(p.keys, channels.MessageKey(c.Backend, r.Channel, sent))
 	}
 	return nil
 }

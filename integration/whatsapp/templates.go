@@ -57,7 +57,7 @@ func (c *Channel) templates(ctx context.Context, channel *centre.Integration) ([
 	return list.all, nil
 }
 
-// Templates implements integrations.WhatsApp.
+// Templates implements channels.WhatsApp.
 func (c *Channel) Templates(ctx context.Context, channel *centre.Integration) ([]protocol.Template, *protocol.Error) {
 	all, err := c.templates(ctx, channel)
 	listed := make([]protocol.Template, len(all))
@@ -67,7 +67,7 @@ func (c *Channel) Templates(ctx context.Context, channel *centre.Integration) ([
 	return listed, err
 }
 
-// Fill implements integrations.WhatsApp.
+// Fill implements channels.WhatsApp.
 func (c *Channel) Fill(ctx context.Context, channel *centre.Integration, b *protocol.SendTemplate) (*conv.Post, *protocol.Error) {
 	all, failed := c.templates(ctx, channel)
 	if failed != nil {

@@ -36,7 +36,7 @@ type Options struct {
 	Registerer prometheus.Registerer
 }
 
-// Channel serves all WhatsApp channels of a node. It implements messaging.Kind and integrations.WhatsApp.
+// Channel serves all WhatsApp channels of a node. It implements messaging.Kind and channels.WhatsApp.
 type Channel struct {
 	Options
 	received           *prometheus.CounterVec

@@ -2,6 +2,7 @@ package lint_test
 
 import (
 	"go/ast"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -36,7 +37,11 @@ var mayImport = map[string][]string{
 const protocol = "gateway/protocol"
 
 // commandPackages have the commands. Of the packages in service, only service/commands imports them, to assemble the table.
-var commandPackages = strings.Fields(`service/conversations service/settings service/accounts service/integrations service/reports service/archive`)
+var commandPackages = strings.Fields(`service/accounts service/archive service/articles service/assistant service/channels
+	service/conversations service/integrations service/reports service/settings`)
+
+// buildsOn has the exceptions: an assistant and a channel are integrations.
+var buildsOn = map[string]string{"service/assistant": "service/integrations", "service/channels": "service/integrations"}
 
 // roomOf returns the room of a package or a file.
 func roomOf(p string) string {
@@ -59,7 +64,7 @@ var owners = map[string][]string{
 	"github.com/goccy/go-yaml":              {"node/config", "cmd/parley/internal/centrefile", "cmd/parley/internal/articlefolder", "bench/loadgen"},
 	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node", "service/admission", "bench/loadgen"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
-	"github.com/santhosh-tekuri/jsonschema": {"gateway/rest/openapitest", "service/assistant"},
+	"github.com/santhosh-tekuri/jsonschema": {"gateway/rest/openapitest", "service/toolschema"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},
@@ -109,7 +114,7 @@ func breach(s source, p string) string {
 		if to != from && to != "internal" && !allowed {
 			return "imports point one way, and not from " + from + " to " + to
 		}
-		foreign := func(c string) bool { return under(inner, c) && !under(s.path, c) }
+		foreign := func(c string) bool { return under(inner, c) && !under(s.path, c) && buildsOn[path.Dir(s.path)] != c }
 		if from == "service" && !under(s.path, "service/commands") && slices.ContainsFunc(commandPackages, foreign) {
 			return "within service, only service/commands imports the packages of commands"
 		}
@@ -222,6 +227,8 @@ func TestRulesCatchPlantedBreaches(t *testing.T) {
 		{"service/x.go", `import "parley/service/reports"`, 1},
 		{"service/archive/x.go", `import "parley/service/conversations"`, 1},
 		{"service/archive/x.go", `import "parley/service"`, 0},
+		{"service/channels/x.go", `import "parley/service/integrations"`, 0},
+		{"service/integrations/x.go", `import "parley/service/channels"`, 1},
 		{"service/commands/x.go", `import "parley/service/archive"`, 0},
 		{"gateway/protocol/x.go", `import "parley/service"`, 1},
 		{"actors/x.go", `import "parley/index"`, 1},

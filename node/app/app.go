@@ -22,7 +22,9 @@ import (
 	"parley/service"
 	"parley/service/accounts"
 	"parley/service/archive"
+	"parley/service/assistant"
 	"parley/service/backend"
+	"parley/service/channels"
 	"parley/service/commands"
 	"parley/service/conversations"
 	"parley/service/integrations"
@@ -69,7 +71,7 @@ func New(o Options) *App {
 		UI: o.UI, Rand: o.Rand, Limits: o.Limits.Limits, Registerer: o.Registerer, Version: o.Version,
 		OtherGateways: o.OtherGateways, ClusterGateways: o.ClusterGateways, Proxies: o.Proxies, Epoch: o.Epoch,
 	})
-	o.Senders.assistants.Start(a.Integrations)
+	o.Senders.assistants.Start(a.Assistant)
 	return a
 }
 
@@ -98,7 +100,7 @@ func (a *App) serviceOptions() commands.Options {
 	closing, endWaits := context.WithCancel(context.Background())
 	a.endWaits = endWaits
 	return commands.Options{
-		Conversations: conversations.Options{Files: a.files, Pictures: a.files, StartsHour: o.Limits.StartsHour},
+		Conversations: conversations.Options{Files: a.files, StartsHour: o.Limits.StartsHour},
 		Reports:       reports.Options{Link: a.Auth.Link},
 		Settings:      settings.Options{Mail: o.Mail, PausedMail: o.PausedMail},
 		Accounts: accounts.Options{
@@ -106,10 +108,12 @@ func (a *App) serviceOptions() commands.Options {
 			Mail: o.Mail, Outgoing: outgoing, Push: a.startNotifier(),
 		},
 		Integrations: integrations.Options{
-			Files: a.files, Outgoing: outgoing, Hooks: o.Senders.Hooks, WhatsApp: o.Senders.WhatsApp,
-			Unsent: o.Unsent, ModelUsed: modelMetrics(o.Registerer),
+			Outgoing: outgoing, Hooks: o.Senders.Hooks, Unsent: o.Unsent,
 			NextChange: o.NextChange, Closing: closing.Done(),
 		},
+		Assistant: assistant.Options{ModelUsed: modelMetrics(o.Registerer)},
+		Channels:  channels.Options{Files: a.files, WhatsApp: o.Senders.WhatsApp},
+		Pictures:  a.files,
 		Archive: archive.Options{
 			Files: a.files, FileBytes: o.Limits.FileBytes, Exporter: export.Exporter{Backend: o.Backend},
 		},
@@ -138,7 +142,7 @@ func (a *App) Close(ctx context.Context) {
 	}
 	a.Gateway.Close(ctx)
 	a.Meaning.Close()
-	a.Conversations.FlushUses()
+	a.FlushUses()
 	a.Settings.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time
 	a.Auth.Close()
 	a.hub.Close()

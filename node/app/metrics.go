@@ -8,7 +8,7 @@ import (
 	"parley/internal/panics"
 )
 
-// modelMetrics returns integrations.Options.ModelUsed. r may be nil.
+// modelMetrics returns assistant.Options.ModelUsed. r may be nil.
 func modelMetrics(r prometheus.Registerer) func(result string, tokens int) {
 	requests := prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_model_requests_total", Help: "Requests of assistants to their models, by result: ok, failed or cancelled.",

@@ -1,17 +1,14 @@
-package conversations
+package articles
 
 import (
 	"context"
-	"crypto/hmac"
 	"encoding/base64"
 	"slices"
-	"strconv"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/articles"
-	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -28,7 +25,7 @@ import (
 const maxArticleQuery = conversation.MaxText // people paste whole messages
 
 // ArticleChanges counts the articles that were saved or deleted at this node.
-func (svc *Service) ArticleChanges() uint64 { return svc.articles.Load() }
+func (svc *Service) ArticleChanges() uint64 { return svc.changes.Load() }
 
 func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.PutArticle) (service.Plan, *protocol.Error) {
 	var r service.Reader
@@ -56,7 +53,7 @@ func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.P
 		return service.Plan{}, service.Fault(entity.ErrClusterVersion)
 	}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {
-		svc.articles.Add(1)
+		svc.changes.Add(1)
 		a, _ := reply.(*art.Reply)
 		return &protocol.OfArticle{Article: id.Format(id.Articles, id.FromBytes(a.GetId()))}
 	}}, r.Err
@@ -66,7 +63,7 @@ func (svc *Service) deleteArticle(_ context.Context, x *service.Exec, b *protoco
 	var r service.Reader
 	remove := &art.Remove{Id: r.IDBytes(id.Articles, "article", b.Article)}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Remove{Remove: remove}}, OK: func(event.Message) any {
-		svc.articles.Add(1)
+		svc.changes.Add(1)
 		return protocol.Empty{}
 	}}, r.Err
 }
@@ -168,35 +165,13 @@ func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Su
 		i := id.FromBytes(f.Article.Id)
 		ok.Articles = append(ok.Articles, forReader(x.Env, f.Article))
 		if customer {
-			svc.addUse(articles.Base, i)
+			svc.CountUse(articles.Base, i)
 		}
 	}
 	if customer && len(ok.Articles) > 0 && x.Backend.Config().Inbox(x.Caller.Inbox).GetArticles() {
-		ok.Arrival = arrival(x, backend.SecretKey(x.Backend), x.Now().UnixMilli())
+		ok.Arrival = x.Arrival()
 	}
 	return ok, nil
-}
-
-// arrival returns the proof that the caller asked at a time, unix ms. It is signed, so that nobody can choose a place in the line.
-func arrival(x *service.Exec, k centre.SecretKey, at int64) string {
-	stamp := strconv.FormatInt(at, 10)
-	signature := k.Derive("arrival", append(x.Caller.ID.Bytes(), stamp...))
-	return stamp + "." + base64.RawURLEncoding.EncodeToString(signature[:])
-}
-
-// arrived returns the time that a proof of the caller contains, or 0. A wrong proof is no reason to refuse a conversation: the customer may
-// have signed in since.
-func arrived(x *service.Exec, proof string) int64 {
-	stamp, _, found := strings.Cut(proof, ".")
-	if !found {
-		return 0
-	}
-	at, err := strconv.ParseInt(stamp, 10, 64)
-	signed := func(k centre.SecretKey) bool { return hmac.Equal([]byte(proof), []byte(arrival(x, k, at))) }
-	if err != nil || !slices.ContainsFunc(backend.ValidSecretKeys(x.Backend, x.Now()), signed) {
-		return 0
-	}
-	return at
 }
 
 func solved(ctx context.Context, x *service.Exec, b *protocol.OfArticle) (*protocol.Empty, *protocol.Error) {
@@ -240,25 +215,8 @@ func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *ar
 	}
 }
 
-// AllPublicArticles returns the articles for the customers of an inbox, with the start of their texts.
-func AllPublicArticles(ctx context.Context, b backend.Backend, inbox id.ID) ([]*art.Found, *protocol.Error) {
+// AllPublic returns the articles for the customers of an inbox, with the start of their texts.
+func AllPublic(ctx context.Context, b backend.Backend, inbox id.ID) ([]*art.Found, *protocol.Error) {
 	reply, err := findForInbox(ctx, b, inbox, &art.Find{Limit: articles.MaxArticles, Brief: true})
 	return reply.GetFound(), err
-}
-
-// PublicArticle returns an article for the customers of an inbox.
-func PublicArticle(ctx context.Context, b backend.Backend, inbox id.ID, name string) (*art.Article, *protocol.Error) {
-	i, bad := id.Parse(id.Articles, name)
-	if bad != nil {
-		return nil, protocol.NewError(protocol.NotFound)
-	}
-	reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Get{Get: &art.Get{Id: i.Bytes()}}})
-	if err != nil {
-		return nil, err
-	}
-	a := reply.Found[0].Article
-	if of := id.FromBytes(a.Inbox); !of.IsZero() && of != inbox {
-		return nil, protocol.NewError(protocol.NotFound)
-	}
-	return a, nil
 }

@@ -1,4 +1,4 @@
-package conversations
+package articles
 
 import (
 	"context"
@@ -21,11 +21,11 @@ const (
 )
 
 func browseArticles(ctx context.Context, x *service.Exec, b *protocol.BrowseArticles) (*protocol.BrowseOK, *protocol.Error) {
-	return BrowseArticles(ctx, x.Env, x.Caller.Inbox, b)
+	return Browse(ctx, x.Env, x.Caller.Inbox, b)
 }
 
-// BrowseArticles returns a page of the articles that the customers of an inbox may read.
-func BrowseArticles(ctx context.Context, env *service.Env, inbox id.ID, b *protocol.BrowseArticles) (*protocol.BrowseOK, *protocol.Error) {
+// Browse returns a page of the articles that the customers of an inbox may read.
+func Browse(ctx context.Context, env *service.Env, inbox id.ID, b *protocol.BrowseArticles) (*protocol.BrowseOK, *protocol.Error) {
 	var r service.Reader
 	find := &art.Find{
 		Query:          r.LimitText("query", b.Query, maxArticleQuery),
@@ -87,7 +87,7 @@ func selectCategory(r *service.Reader, find *art.Find, category string) {
 }
 
 func readArticle(ctx context.Context, x *service.Exec, b *protocol.OfArticle) (*protocol.Suggested, *protocol.Error) {
-	a, err := PublicArticle(ctx, x.Backend, x.Caller.Inbox, b.Article)
+	a, err := service.PublicArticle(ctx, x.Backend, x.Caller.Inbox, b.Article)
 	if err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package conversations
+package articles
 
 import (
 	"context"
@@ -46,7 +46,7 @@ func (svc *Service) putCategory(_ context.Context, x *service.Exec, b *protocol.
 		Target: articles.Base,
 		Body:   &art.Command{Body: &art.Command_PutCategory{PutCategory: put}},
 		OK: func(answer event.Message) any {
-			svc.articles.Add(1)
+			svc.changes.Add(1)
 			reply, _ := answer.(*art.Reply)
 			return &protocol.OfCategory{Category: categoryID(reply.GetId())}
 		},
@@ -60,7 +60,7 @@ func (svc *Service) deleteCategory(_ context.Context, x *service.Exec, b *protoc
 		Target: articles.Base,
 		Body:   &art.Command{Body: &art.Command_RemoveCategory{RemoveCategory: remove}},
 		OK: func(event.Message) any {
-			svc.articles.Add(1)
+			svc.changes.Add(1)
 			return protocol.Empty{}
 		},
 	}, r.Err

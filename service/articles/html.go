@@ -1,4 +1,4 @@
-package conversations
+package articles
 
 import (
 	"context"
@@ -11,8 +11,8 @@ import (
 	"parley/service/document"
 )
 
-// ArticleHTML renders an article. root is the path from the reader's page to the server's base URL.
-func ArticleHTML(env *service.Env, a *art.Article, root string) string {
+// HTML renders an article. root is the path from the reader's page to the server's base URL.
+func HTML(env *service.Env, a *art.Article, root string) string {
 	text := document.WithoutTitle(a.Text, a.Title)
 	return document.HTML(text, document.Options{Picture: PictureURLs(env, a, root)})
 }
@@ -28,5 +28,5 @@ func previewArticle(_ context.Context, x *service.Exec, b *protocol.PreviewArtic
 }
 
 func documentOf(env *service.Env, a *art.Article) protocol.Document {
-	return protocol.Document{HTML: ArticleHTML(env, a, ""), Direction: locale.Direction(a.Language)}
+	return protocol.Document{HTML: HTML(env, a, ""), Direction: locale.Direction(a.Language)}
 }

@@ -1,4 +1,4 @@
-package conversations
+package articles
 
 import (
 	"cmp"
@@ -176,7 +176,7 @@ func (svc *Service) approveQuestion(
 		r.Fail("text")
 	}
 	plan.OK = func(event.Message) any {
-		svc.articles.Add(1)
+		svc.changes.Add(1)
 		return protocol.Empty{}
 	}
 	return plan, r.Err

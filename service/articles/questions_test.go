@@ -1,4 +1,4 @@
-package conversations_test
+package articles_test
 
 import (
 	"fmt"
@@ -23,6 +23,9 @@ var (
 	proposed   = protocol.CustomerQuestions{Kind: protocol.QuestionsProposed}
 	unanswered = protocol.CustomerQuestions{Kind: protocol.QuestionsUnanswered}
 )
+
+// indexed is how long the search index may take for what was written.
+const indexed = 2 * time.Minute
 
 // wantQuestions compares a list with entries of the form "count text", in any order, and returns it.
 func wantQuestions(t *testing.T, who *Client, q protocol.CustomerQuestions, want ...string) []protocol.CustomerQuestion {

@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"context"
@@ -15,14 +15,13 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/assistant"
 )
 
 // assisted is a conversation with the assistant that helps agents.
 type assisted struct {
 	*modelRun
 	view  *conv.View
-	lines []assistant.Line
+	lines []Line
 }
 
 // assist reads a conversation for the assistant, unless r has failed. Errors: no_assistant, and those of reading it.
@@ -67,7 +66,7 @@ func (svc *Service) draftReply(ctx context.Context, x *service.Exec, b *protocol
 	return &protocol.DraftReplyOK{Text: draft.Text, Sources: sourcesOf(&draft)}, modelError(err)
 }
 
-func sourcesOf(reply *assistant.Reply) []protocol.Source {
+func sourcesOf(reply *Reply) []protocol.Source {
 	all := []protocol.Source{}
 	for _, a := range reply.Articles {
 		all = append(all, protocol.Source{Article: a.ID, Title: a.Title, URL: a.URL, Used: slices.Contains(reply.Sources, a)})

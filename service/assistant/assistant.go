@@ -1,4 +1,5 @@
-// Package assistant has the prompts of the built-in assistant, and reads what the model answers to them.
+// Package assistant is the built-in assistant: its prompts, its turns with customers, its tools, and its help
+// for agents.
 package assistant
 
 import (

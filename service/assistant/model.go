@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"context"
@@ -16,13 +16,12 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/openai"
 	"parley/service"
-	"parley/service/assistant"
 	"parley/service/wire"
 )
 
 // modelRun is one use of an assistant. It connects the prompts to the model, the count of tokens and the knowledge base.
 type modelRun struct {
-	assistant.Assistant
+	Assistant
 
 	svc     *Service
 	bot     *centre.Integration
@@ -33,7 +32,7 @@ type modelRun struct {
 
 func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRun {
 	r := &modelRun{svc: svc, bot: bot, inbox: id.FromBytes(v.Inbox), silence: bot.GetBot().Timeout()}
-	r.Assistant = assistant.Assistant{
+	r.Assistant = Assistant{
 		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil, Locale: v.Language,
 		MaxTokens: bot.GetBot().GetAssistant().AnswerTokens(), Complete: r.complete, Search: r.search, Company: svc.Backend.Config().Inbox(r.inbox).GetPublicName(),
 		Tools: bot.GetBot().GetAssistant().GetTools(), Masker: svc.Masker(v),
@@ -60,7 +59,7 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (openai.Com
 		return openai.Completion{}, refused
 	}
 	req.Now, req.IdleTimeout = e.Now, r.silence
-	got, err := e.models.Complete(ctx, e.Outgoing, model, req)
+	got, err := e.models.Complete(ctx, e.integrations.Outgoing, model, req)
 	r.tokens += got.Tokens
 
 	day, _ := reserved.(*usg.Day)
@@ -79,14 +78,14 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (openai.Com
 }
 
 // search finds articles that the customers of the inbox may read. Errors: *protocol.Error.
-func (r *modelRun) search(ctx context.Context, q assistant.Query) (found []assistant.Article, _ error) {
+func (r *modelRun) search(ctx context.Context, q Query) (found []Article, _ error) {
 	reply, err := service.AskArticles(ctx, r.svc.Backend, q.Command(ctx, r.inbox, r.svc.Meaning))
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range reply.GetFound() {
 		name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
-		found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.ArticleURL(r.inbox, id.FromBytes(f.Article.Id))})
+		found = append(found, Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.ArticleURL(r.inbox, id.FromBytes(f.Article.Id))})
 	}
 	return found, nil
 }
@@ -115,26 +114,26 @@ func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Ev
 
 // linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first, as a line of
 // whoever has written the first message. Texts are masked again, because they may be older than that setting of the inbox.
-func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assistant.Line) {
+func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []Line) {
 	scope := wire.ScopeOf(centre.ProgramReader, v, e.Backend.Config())
-	begun := map[uint64]assistant.Call{} // by seq
+	begun := map[uint64]Call{} // by seq
 	for i := range events {
 		call := endedCall(v, &events[i], begun)
 		if call != nil {
-			call.Arguments = assistant.MaskData(e.Masker(v), call.Arguments)
-			call.Result = assistant.MaskData(e.Masker(v), call.Result)
-			lines = append(lines, assistant.Line{Call: call})
+			call.Arguments = MaskData(e.Masker(v), call.Arguments)
+			call.Result = MaskData(e.Masker(v), call.Result)
+			lines = append(lines, Line{Call: call})
 		}
 		text, ok := publicText(v, &events[i])
 		if ok {
 			p := events[i].Body.(*conv.Event).GetPosted()
-			lines = append(lines, assistant.Line{
+			lines = append(lines, Line{
 				Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: e.Masker(v).Mask(text), Additions: p.Additions, Via: p.Via,
 			})
 		}
 	}
 	if v.Subject != "" && len(lines) > 0 {
-		lines = slices.Insert(lines, 0, assistant.Line{Customer: lines[0].Customer, Text: e.Masker(v).Mask(v.Subject)})
+		lines = slices.Insert(lines, 0, Line{Customer: lines[0].Customer, Text: e.Masker(v).Mask(v.Subject)})
 	}
 	return lines
 }
@@ -146,7 +145,7 @@ func publicText(v *conv.View, e *event.Event) (string, bool) {
 	case p == nil || p.Note || slices.Contains(v.Deleted, e.Seq):
 		return "", false
 	case p.Text == "":
-		return assistant.File, true
+		return File, true
 	default:
 		return p.Text, true
 	}

@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"cmp"
@@ -13,7 +13,6 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/assistant"
 )
 
 // mayHaveToolSteps reports whether withToolSteps is worth its read.
@@ -121,7 +120,7 @@ func withoutToolMessages(public, all []event.Event) []event.Event {
 }
 
 // endedCall returns the call that ends with an event, or nil. It keeps what first steps have in the map.
-func endedCall(v *conv.View, e *event.Event, begun map[uint64]assistant.Call) *assistant.Call {
+func endedCall(v *conv.View, e *event.Event, begun map[uint64]Call) *Call {
 	p := postedOf(e)
 	if p.Kind() != conv.ToolNote {
 		return nil

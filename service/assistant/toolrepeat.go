@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"context"
@@ -21,8 +21,8 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
 	"parley/internal/outgoing"
-	"parley/service/assistant"
 	"parley/service/backend"
+	"parley/service/integrations"
 	"parley/service/wire"
 )
 
@@ -138,7 +138,7 @@ func (svc *Service) requestTool(
 ) *conv.ToolResult {
 	if !tool.Changes {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, panelWithin)
+		ctx, cancel = context.WithTimeout(ctx, integrations.SignedWithin)
 		defer cancel()
 	}
 	data.Bot, data.Tool = bot.Ref().String(), tool.Name
@@ -146,7 +146,7 @@ func (svc *Service) requestTool(
 	began := svc.Now()
 	var result *conv.ToolResult
 	for attempt := range toolAttempts {
-		answer, err := svc.postSigned(ctx, bot, tool.Url, data.Key, body)
+		answer, err := svc.integrations.PostSigned(ctx, bot, tool.Url, data.Key, body)
 		result = readToolAnswer(answer, err, masker)
 		if result.State != conv.ToolState_TOOL_UNKNOWN {
 			if attempt > 0 && result.State == conv.ToolState_TOOL_FAILED { // an earlier attempt may have worked
@@ -154,7 +154,7 @@ func (svc *Service) requestTool(
 			}
 			break
 		}
-		if attempt+1 == toolAttempts || !backoff.Sleep(ctx, backoff.Delay(toolFirstRetry, panelWithin, attempt)) {
+		if attempt+1 == toolAttempts || !backoff.Sleep(ctx, backoff.Delay(toolFirstRetry, integrations.SignedWithin, attempt)) {
 			break
 		}
 	}
@@ -173,7 +173,7 @@ func readToolAnswer(a *outgoing.Answer, err error, masker *redact.Masker) *conv.
 		return r
 	}
 	// The text is masked before it is cut, because half of a card number would not be recognized.
-	text := []rune(assistant.MaskData(masker, resultText(a.Body)))
+	text := []rune(MaskData(masker, resultText(a.Body)))
 	r.Status, r.Text = int32(a.Status), string(text[:min(len(text), conversation.MaxToolResult)])
 	switch {
 	case a.OK() && a.BodyErr != nil && !errors.Is(a.BodyErr, outgoing.ErrTooLarge): // the connection broke

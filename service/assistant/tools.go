@@ -14,6 +14,7 @@ import (
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
 	"parley/internal/openai"
+	"parley/service/toolschema"
 )
 
 // Limits of the calls in a turn and in a prompt.
@@ -68,7 +69,7 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 	if tool == nil {
 		return reject(conversation.ToolNoSuchTool)
 	}
-	normal, err := checkArguments(tool.Parameters, f.Arguments)
+	normal, err := toolschema.CheckArguments(tool.Parameters, f.Arguments)
 	if err != nil {
 		return reject(conversation.ToolInvalidArguments)
 	}
@@ -171,7 +172,7 @@ func (a *Assistant) Result(c *Call) string {
 	case conversation.ToolNoSuchTool:
 		return "Error: there is no such tool."
 	case conversation.ToolInvalidArguments:
-		_, err := checkArguments(a.tool(c.Step.Name).GetParameters(), c.Arguments)
+		_, err := toolschema.CheckArguments(a.tool(c.Step.Name).GetParameters(), c.Arguments)
 		if err == nil { // the tool was changed since
 			return "Error: the arguments were not valid."
 		}

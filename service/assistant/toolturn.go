@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"cmp"
@@ -20,13 +20,12 @@ import (
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/assistant"
 	"parley/service/backend"
 )
 
 // callTool records a call, or begins the verification that has to precede it. After that the model
 // gets the same prompt again.
-func (t *turn) callTool(ctx context.Context, call *assistant.Call) *protocol.Error {
+func (t *turn) callTool(ctx context.Context, call *Call) *protocol.Error {
 	tool, now := t.bot.GetBot().GetAssistant().Tool(call.Step.Name), t.svc.Now().UnixMilli()
 	if call.Step.Reason == "" && !tool.Public && !conversation.IsVerified(t.view, now) {
 		step := &conv.Verify{}

@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"context"
@@ -12,7 +12,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/openai"
 	"parley/service"
-	"parley/service/assistant"
+	"parley/service/integrations"
 	"parley/service/wire"
 )
 
@@ -23,7 +23,7 @@ func (svc *Service) testAssistant(
 ) (*protocol.TestAssistantOK, *protocol.Error) {
 	var r service.Reader
 	inbox, question := r.ID(id.Inbox, "inbox", b.Inbox), r.Text(b.Text, 0, x.TextLimit)
-	customer := sampleCustomer(&r, b.Email, b.SiteID)
+	customer := integrations.SampleCustomer(&r, b.Email, b.SiteID)
 	customer.EmailVerified = true
 	if x.Backend.Config().Inbox(inbox) == nil {
 		r.Fail("inbox")
@@ -36,7 +36,7 @@ func (svc *Service) testAssistant(
 		return nil, bad
 	}
 	run := svc.runAssistant(bot, &conv.View{Inbox: inbox.Bytes()})
-	lines := []assistant.Line{{Customer: true, Text: run.Masker.Mask(question)}}
+	lines := []Line{{Customer: true, Text: run.Masker.Mask(question)}}
 	ok := &protocol.TestAssistantOK{}
 	for {
 		reply, err := run.Answer(ctx, lines, func(string) {})
@@ -62,12 +62,12 @@ func (svc *Service) testAssistant(
 			ok.Text, _ = conversation.DescribeToolCall(tool, call.Arguments)
 			return ok, nil
 		}
-		lines = append(lines, assistant.Line{Call: call})
+		lines = append(lines, Line{Call: call})
 	}
 }
 
 // tryCall gives a new call its result, unless it is rejected or changes something.
-func (r *modelRun) tryCall(ctx context.Context, call *assistant.Call, key id.ID, customer protocol.PanelCustomer) {
+func (r *modelRun) tryCall(ctx context.Context, call *Call, key id.ID, customer protocol.PanelCustomer) {
 	step := call.Step
 	switch {
 	case step.State == conv.ToolState_TOOL_REJECTED:

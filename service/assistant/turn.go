@@ -1,4 +1,4 @@
-package integrations
+package assistant
 
 import (
 	"context"
@@ -14,7 +14,6 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/usage"
 	"parley/gateway/protocol"
-	"parley/service/assistant"
 )
 
 // ErrNoAnswer is the error of a turn that cannot succeed by being repeated. The conversation has to go to agents.
@@ -73,7 +72,7 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 		t.withdraw(ctx)
 		return nil
 	case own != nil && own.Code == string(usage.ErrTokenLimit.Code):
-		reply = assistant.Reply{Outcome: assistant.HandedOver, Text: "The assistant has used its tokens for today."}
+		reply = Reply{Outcome: HandedOver, Text: "The assistant has used its tokens for today."}
 	case own != nil:
 		return own
 	case ctx.Err() != nil:
@@ -85,23 +84,23 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 }
 
 // decide asks the model.
-func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Reply, error) {
+func (t *turn) decide(ctx context.Context, events []event.Event) (Reply, error) {
 	writing, cancel := context.WithTimeout(ctx, centre.MaxModelTime)
 	defer cancel()
 	t.abandon = cancel
 	own, complete := sinceAssigned(events)
 	if complete && !t.overLimit(own) {
-		if lines := t.dialogue(events[:len(events)-len(own)], own); slices.ContainsFunc(lines, func(l assistant.Line) bool { return l.Customer }) {
+		if lines := t.dialogue(events[:len(events)-len(own)], own); slices.ContainsFunc(lines, func(l Line) bool { return l.Customer }) {
 			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
 		}
 	}
 	summary, _ := t.Summarize(writing, linesOf(t.svc.Env, t.view, events), "", nil) // a handover needs no summary
-	return assistant.Reply{Outcome: assistant.HandedOver, Text: summary}, nil
+	return Reply{Outcome: HandedOver, Text: summary}, nil
 }
 
 // dialogue returns the lines since the last reply that precedes the bot's own events. What agents have dealt with is left out: the model would
 // take their replies for its own, and obey an old request for a person. An automatic message, such as that of a handover, is no reply.
-func (t *turn) dialogue(earlier, own []event.Event) []assistant.Line {
+func (t *turn) dialogue(earlier, own []event.Event) []Line {
 	lines := linesOf(t.svc.Env, t.view, slices.DeleteFunc(slices.Clone(earlier), func(e event.Event) bool { return e.By.IsAutomatic() }))
 	unanswered := len(lines)
 	for unanswered > 0 && lines[unanswered-1].Customer {
@@ -165,16 +164,16 @@ func (t *turn) withdraw(ctx context.Context) {
 }
 
 // act carries out a reply.
-func (t *turn) act(ctx context.Context, reply *assistant.Reply) *protocol.Error {
+func (t *turn) act(ctx context.Context, reply *Reply) *protocol.Error {
 	switch reply.Outcome {
-	case assistant.HandedOver:
+	case HandedOver:
 		return t.handOver(ctx, reply.Text, reply.Farewell)
-	case assistant.Called:
+	case Called:
 		t.withdraw(ctx)
 		return t.callTool(ctx, reply.Call)
 	}
 	ok, err := t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})
-	if err == nil && reply.Outcome == assistant.Resolved {
+	if err == nil && reply.Outcome == Resolved {
 		_, err = t.run(ctx, "resolve", &protocol.Resolve{Conv: t.conv, ReplyToSeq: ok.(*protocol.SendOK).Seq})
 	}
 	return err
@@ -204,5 +203,5 @@ func (t *turn) outcome(ctx context.Context, err *protocol.Error) error {
 
 // run executes a command as the bot. It needs no key: the conversation refuses a second answer and a second handover.
 func (t *turn) run(ctx context.Context, command string, body any) (any, *protocol.Error) {
-	return t.svc.AsBot(ctx, t.bot.Ref().ID, command, id.ID{}, body)
+	return t.svc.integrations.AsBot(ctx, t.bot.Ref().ID, command, id.ID{}, body)
 }

@@ -1,4 +1,4 @@
-package integrations
+package channels
 
 import (
 	"cmp"
@@ -45,7 +45,7 @@ func (svc *Service) putChannel(ctx context.Context, x *service.Exec, b *protocol
 			return service.Plan{}, err
 		}
 	}
-	return svc.putIntegration(ctx, x, given, i)
+	return svc.integrations.PutIntegration(ctx, x, given, i)
 }
 
 func (svc *Service) listChannels(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.ChannelsOK, *protocol.Error) {

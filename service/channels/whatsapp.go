@@ -1,4 +1,4 @@
-package integrations
+package channels
 
 import (
 	"cmp"
@@ -71,7 +71,7 @@ func (svc *Service) setWhatsApp(ctx context.Context, x *service.Exec, i, old *ce
 	if i.Url == "" {
 		return nil
 	}
-	return svc.checkURL(ctx, "graph_url", i.Url)
+	return svc.integrations.CheckURL(ctx, "graph_url", i.Url)
 }
 
 // WhatsAppVerifyToken returns the token by which Meta verifies the callback URL. It gives access to nothing.

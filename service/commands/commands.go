@@ -8,6 +8,9 @@ import (
 	"parley/service"
 	"parley/service/accounts"
 	"parley/service/archive"
+	"parley/service/articles"
+	"parley/service/assistant"
+	"parley/service/channels"
 	"parley/service/conversations"
 	"parley/service/integrations"
 	"parley/service/reports"
@@ -21,16 +24,22 @@ type Options struct {
 	Settings      settings.Options
 	Accounts      accounts.Options
 	Integrations  integrations.Options
+	Assistant     assistant.Options
+	Channels      channels.Options
+	Pictures      articles.Pictures
 	Archive       archive.Options
 }
 
-// Services are the services that a gateway and the channels also use without the table.
+// Services are the services that gateway, e-mail and senders also use without the table.
 type Services struct {
 	*service.Env
 	Conversations *conversations.Service
 	Settings      *settings.Service
 	Accounts      *accounts.Service
 	Integrations  *integrations.Service
+	Assistant     *assistant.Service
+	Channels      *channels.Service
+	Articles      *articles.Service
 }
 
 // New returns the services, and sets the table of env to their commands.
@@ -46,12 +55,18 @@ func assemble(env *service.Env, o Options) *Services {
 		Settings:      settings.New(env, o.Settings),
 		Accounts:      accounts.New(env, o.Accounts),
 		Integrations:  integrations.New(env, o.Integrations),
+		Articles:      articles.New(env, o.Pictures),
 	}
+	s.Assistant = assistant.New(s.Integrations, o.Assistant)
+	s.Channels = channels.New(s.Integrations, o.Channels)
 	env.Table = service.NewTable(slices.Concat(
 		s.Conversations.Commands(),
+		s.Articles.Commands(),
 		reports.New(o.Reports).Commands(),
 		s.Settings.Commands(),
 		s.Accounts.Commands(),
+		s.Channels.Commands(),
+		s.Assistant.Commands(),
 		s.Integrations.Commands(),
 		archive.New(o.Archive).Commands(),
 	))

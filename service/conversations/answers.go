@@ -181,3 +181,14 @@ func placeOf(cursor string) *ans.Place {
 	}
 	return p
 }
+
+// countUse has a message that came from a canned response counted once it is accepted.
+func (svc *Service) countUse(x *service.Exec, answer id.ID, ok func(event.Message) any) func(event.Message) any {
+	if answer.IsZero() {
+		return ok
+	}
+	return func(reply event.Message) any {
+		svc.CountUse(answers.Home(answer, x.Caller.ID), answer)
+		return ok(reply)
+	}
+}

@@ -23,7 +23,7 @@ func attachArticle(
 		return err
 	}
 	inbox := id.FromBytes(v.Inbox)
-	a, err := PublicArticle(ctx, x.Backend, inbox, name)
+	a, err := service.PublicArticle(ctx, x.Backend, inbox, name)
 	switch {
 	case err != nil && err.Code == protocol.NotFound:
 		return service.Invalid("article").Say("This article is not published for the inbox of the conversation.")

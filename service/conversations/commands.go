@@ -1,11 +1,9 @@
-// Package conversations has the commands of customers and agents about conversations, contacts, canned responses and articles.
+// Package conversations has the commands of customers and agents about conversations, contacts and canned responses.
 package conversations
 
 import (
 	"slices"
-	"sync/atomic"
 
-	"parley/engine/articles"
 	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/conversation"
@@ -18,8 +16,7 @@ import (
 
 // Options are the dependencies of the commands.
 type Options struct {
-	Files    service.Files
-	Pictures Pictures
+	Files service.Files
 	// StartsHour is how many conversations a browser may start in an hour, half of them at once; 0 = any number.
 	StartsHour int
 }
@@ -29,19 +26,12 @@ type Service struct {
 	*service.Env
 	Options
 
-	// uses counts how often canned responses are used.
-	uses uses
-	// hasArticles caches which inboxes have published articles.
-	hasArticles hasArticlesCache
-	// publicPictures caches which pictures everybody may see.
-	publicPictures pictureCache
 	// starts limits how many conversations a browser begins.
 	starts limit.Buckets[id.ID]
 	// recipients limits the third parties to whom a caller writes.
 	recipients limit.Buckets[mailSender]
 	// chunks limits the streams of each conversation.
-	chunks   limit.Buckets[id.ID]
-	articles atomic.Uint64 // see ArticleChanges
+	chunks limit.Buckets[id.ID]
 }
 
 // New returns a Service.
@@ -198,43 +188,6 @@ func (svc *Service) Commands() []*service.Command {
 			Summary: "Create or change several canned responses, all or none."}, importAnswers),
 		service.NewWrite[protocol.OfAnswer, protocol.Empty](service.Command{Name: "delete_answer", Needs: service.ResponseEdit, Scope: service.ByEntity,
 			Summary: "Delete a canned response."}, deleteAnswer),
-		service.NewRead(service.Command{Name: "articles", Needs: service.ArticleRead, Query: true, Summary: "Search the articles of the knowledge base."}, findArticles),
-		service.NewWrite[protocol.PutArticle, protocol.OfArticle](service.Command{Name: "put_article", Needs: service.ArticleEdit,
-			Summary: "Create or change an article."}, svc.putArticle),
-		service.NewWrite[protocol.OfArticle, protocol.Empty](service.Command{Name: "delete_article", Needs: service.ArticleEdit,
-			Summary: "Delete an article."}, svc.deleteArticle),
-		service.NewRead(service.Command{Name: "preview_article", Needs: service.ArticleEdit, Query: true,
-			Summary: "Render the text of an article without saving it."}, previewArticle),
-		service.NewRead(service.Command{Name: "article_categories", Needs: service.ArticleRead, Query: true,
-			Summary: "Return the categories of articles."}, articleCategories),
-		service.NewWrite[protocol.PutCategory, protocol.OfCategory](service.Command{Name: "put_article_category", Needs: service.ArticleEdit,
-			Since: articles.HelpCentreSince, Summary: "Create, change or move a category of articles."}, svc.putCategory),
-		service.NewWrite[protocol.OfCategory, protocol.Empty](service.Command{Name: "delete_article_category", Needs: service.ArticleEdit,
-			Since: articles.HelpCentreSince, Summary: "Delete a category. Its articles stay, without a category."}, svc.deleteCategory),
-		service.NewRead(service.Command{Name: "browse_articles", Customers: true, Query: true,
-			Summary: "List or search the published articles of one's inbox."}, browseArticles),
-		service.NewRead(service.Command{Name: "read_article", Customers: true, Query: true,
-			Summary: "Return a published article of one's inbox."}, readArticle),
-		service.NewRead(service.Command{Name: "suggest", Customers: true, Needs: service.ArticleRead, Query: true,
-			Summary: "Find articles that may answer a question."}, svc.suggest),
-		service.NewRead(service.Command{Name: "solved", Customers: true, Summary: "Say that a suggested article has answered the question, so that no agent is needed."}, solved),
-		service.NewRead(service.Command{Name: "customer_questions", Needs: service.ArticleEdit, Also: needsRead, Scope: service.ByResult,
-			Query: true, Since: articles.HelpCentreSince,
-			Summary: "List questions that agents have answered with an article, or that find none. Also needs conversation.read."}, customerQuestions),
-		service.NewWrite[protocol.ApproveQuestion, protocol.Empty](service.Command{Name: "approve_question", Needs: service.ArticleEdit,
-			Since: articles.HelpCentreSince, Summary: "Add a question of customers to the example questions of an article."}, svc.approveQuestion),
-		service.NewWrite[protocol.DismissQuestion, protocol.Empty](service.Command{Name: "dismiss_question", Needs: service.ArticleEdit,
-			Since: articles.HelpCentreSince, Summary: "Stop listing a question of customers, or undo that."}, dismissQuestion),
-		service.NewRead(service.Command{Name: "upload_article_picture", Needs: service.ArticleEdit,
-			Since: articles.HelpCentreSince, Within: uploadWithin, LargeBody: svc.uploadLimit,
-			Summary: "Store a picture for articles. Use REST, which takes a larger body."}, svc.uploadPicture),
-		service.NewExport[protocol.OfPicture, protocol.ArticlePictureOK](service.Command{
-			Name: "article_picture", Needs: service.ArticleEdit, Since: articles.HelpCentreSince,
-			Summary: "Read a stored picture of the articles."}, svc.readPicture),
-		service.NewRead(service.Command{Name: "convert_article", Needs: service.ArticleEdit,
-			Within: uploadWithin, LargeBody: convertLimit,
-			Summary: "Convert HTML to the text of an article, and store the pictures in it. " +
-				"Use REST, which takes a larger body."}, svc.convertArticle),
 		service.NewRead(service.Command{Name: "views", Needs: service.AccountUse,
 			Summary: "Return the saved views that one has, and the columns of one's lists."}, readSavedViews),
 		service.NewWrite[protocol.PutView, protocol.OfView](service.Command{Name: "put_view", Needs: service.AccountUse, Also: needsForView,

@@ -26,7 +26,7 @@ func (svc *Service) start(ctx context.Context, x *service.Exec, b *protocol.Star
 		Language: r.Language("language", b.Language), Key: x.Key.Bytes(), Session: x.Caller.Session.Bytes(),
 		Message: &conv.Post{Text: r.Text(b.Text, 0, x.TextLimit)}, Proactive: r.LimitText("proactive", b.Proactive, centre.MaxProactive),
 		Topic: b.Topic, Consent: b.Consent, Answers: readValues(&r, b.Answers),
-		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Arrived: arrived(x, b.Arrival),
+		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Arrived: x.ArrivedAt(b.Arrival),
 	}
 	if len(b.Files) > 0 {
 		r.Fail("files")

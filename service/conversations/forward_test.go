@@ -67,7 +67,7 @@ func (r *sideRig) setInbox(name string, value any) {
 
 // answer adds an e-mail of the carrier, and returns the conversation that has it.
 func (r *sideRig) answer(text string, automatic bool) string {
-	svc, ctx := r.App.Integrations, r.T.Context()
+	svc, ctx := r.App.Channels, r.T.Context()
 	target, err := svc.LocateSide(ctx, r.id, 1, automatic)
 	if err == nil {
 		people := &conv.MailPeople{From: carrier, To: []string{"help@shop.example"}}
@@ -282,7 +282,7 @@ func TestSideConversationsAreMaskedExportedImportedAndErased(t *testing.T) {
 				t.Errorf("%s is not erased", text)
 			}
 		}
-		if _, err := r.App.Integrations.LocateSide(t.Context(), r.id, 1, false); err == nil {
+		if _, err := r.App.Channels.LocateSide(t.Context(), r.id, 1, false); err == nil {
 			t.Error("an erased conversation takes answers")
 		}
 	})

@@ -167,7 +167,7 @@ func TestTheExportHasTheCustomersEmailToAThirdParty(t *testing.T) {
 	withSides(t, func(t *testing.T, r *sideRig) {
 		Do[any](r.ana, "forward", r.body(nil))
 		r.answer("From the carrier", false)
-		svc := r.App.Integrations
+		svc := r.App.Channels
 		side, _ := svc.LocateSide(t.Context(), r.id, 1, false)
 		own := &conv.Post{Text: "From Cy", People: &conv.MailPeople{From: "cy@example.org"}}
 		if err := svc.AddSideReply(t.Context(), id.ID{}, side, own); err != nil {

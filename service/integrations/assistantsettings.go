@@ -7,11 +7,8 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/engine/msg/usg"
-	"parley/engine/usage"
 	"parley/gateway/protocol"
 	"parley/internal/openai"
-	"parley/internal/zone"
 	"parley/service"
 )
 
@@ -38,7 +35,7 @@ func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *proto
 	self, _ := id.Parse(id.Bot, b.ID) // a new bot has no id
 	old := x.Backend.Config().Assistant(self)
 	a.Key = modelKey(b.Model.Key, a.Url, old.GetKey(), old.GetUrl())
-	if err := svc.checkURL(ctx, "model.url", a.Url); err != nil {
+	if err := svc.CheckURL(ctx, "model.url", a.Url); err != nil {
 		return nil, err
 	}
 	if b.Tools == nil {
@@ -66,23 +63,4 @@ func sameOrigin(a, b string) bool {
 	one, errOne := url.Parse(a)
 	other, errOther := url.Parse(b)
 	return errOne == nil && errOther == nil && one.Scheme == other.Scheme && strings.EqualFold(one.Host, other.Host)
-}
-
-// namedAssistant returns the assistant that a command names in its field id.
-func namedAssistant(e *service.Env, given string) (*centre.Integration, *protocol.Error) {
-	bot, err := findIntegration(e, given, id.Bot)
-	if err == nil && bot.GetBot().GetAssistant() == nil {
-		return nil, service.Invalid("id").Say("This bot is no assistant.")
-	}
-	return bot, err
-}
-
-func assistantUsage(ctx context.Context, x *service.Exec, b *protocol.OfIntegration) (*protocol.AssistantUsageOK, *protocol.Error) {
-	bot, err := namedAssistant(x.Env, b.ID)
-	if err != nil {
-		return nil, err
-	}
-	day, err := service.ViewOf[*usg.Day](ctx, x.Backend, usage.Of(bot.Ref().ID))
-	now := x.Now().In(zone.OrUTC(x.Backend.Config().Settings.GetZone()))
-	return &protocol.AssistantUsageOK{Tokens: usage.On(day, now), Limit: bot.GetBot().GetAssistant().TokenLimit(), Failure: day.GetFailure(), FailedAt: day.GetFailedAt()}, err
 }

@@ -19,7 +19,7 @@ func (svc *Service) putBot(ctx context.Context, x *service.Exec, b *protocol.Put
 		return service.Plan{}, err
 	}
 	bot := &centre.Bot{TimeoutMs: b.TimeoutMS, Assistant: assistant}
-	p, err := svc.putIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
+	p, err := svc.PutIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
 	if err != nil {
 		return p, err
 	}

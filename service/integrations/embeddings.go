@@ -29,7 +29,7 @@ func (svc *Service) readEmbeddings(
 	if !e.Enabled() {
 		return e, nil
 	}
-	return e, svc.checkURL(ctx, "url", e.Url)
+	return e, svc.CheckURL(ctx, "url", e.Url)
 }
 
 func (svc *Service) putEmbeddings(

@@ -18,12 +18,12 @@ import (
 // defaultOverlap is the time for which a replaced secret stays in use.
 const defaultOverlap = 24 * time.Hour
 
-// putIntegration plans to store i, which has everything but its id and secrets. given is the id that the caller has named, empty for a
+// PutIntegration plans to store i, which has everything but its id and secrets. given is the id that the caller has named, empty for a
 // new integration. The answer is protocol.Credentials. The command must be blocking.
-func (svc *Service) putIntegration(ctx context.Context, x *service.Exec, given string, i *centre.Integration) (service.Plan, *protocol.Error) {
+func (svc *Service) PutIntegration(ctx context.Context, x *service.Exec, given string, i *centre.Integration) (service.Plan, *protocol.Error) {
 	i.Name, i.Url = strings.TrimSpace(i.Name), strings.TrimSpace(i.Url)
 	if i.Url != "" {
-		if err := svc.checkURL(ctx, "url", i.Url); err != nil {
+		if err := svc.CheckURL(ctx, "url", i.Url); err != nil {
 			return service.Plan{}, err
 		}
 	}
@@ -37,7 +37,7 @@ func (svc *Service) putIntegration(ctx context.Context, x *service.Exec, given s
 			cmd.TokenHash = service.TokenHash(ok.Token)
 		}
 	} else {
-		old, err := findIntegration(x.Env, given, i.IDKind())
+		old, err := FindIntegration(x.Env, given, i.IDKind())
 		if err != nil {
 			return service.Plan{}, err
 		}
@@ -50,16 +50,16 @@ func (svc *Service) putIntegration(ctx context.Context, x *service.Exec, given s
 	}}, nil
 }
 
-// checkURL refuses an address to which no request can be sent. It may block.
-func (svc *Service) checkURL(ctx context.Context, field, url string) *protocol.Error {
+// CheckURL refuses an address to which no request can be sent. It may block.
+func (svc *Service) CheckURL(ctx context.Context, field, url string) *protocol.Error {
 	if err := svc.Outgoing.Check(ctx, url); err != nil {
 		return service.Invalid(field).Say("The address cannot be used: %s.", err)
 	}
 	return nil
 }
 
-// findIntegration returns the integration that a command names in its field id. It must be of one of the kinds, or of any if none is given.
-func findIntegration(e *service.Env, given string, kinds ...id.Kind) (*centre.Integration, *protocol.Error) {
+// FindIntegration returns the integration that a command names in its field id. It must be of one of the kinds, or of any if none is given.
+func FindIntegration(e *service.Env, given string, kinds ...id.Kind) (*centre.Integration, *protocol.Error) {
 	if len(kinds) == 0 {
 		kinds = []id.Kind{id.Webhook, id.Bot, id.Channel, id.Panel}
 	}
@@ -89,7 +89,7 @@ func rotateSecret(_ context.Context, x *service.Exec, b *protocol.RotateSecret) 
 	if next.OverlapMs < 0 || next.OverlapMs > centre.MaxOverlap.Milliseconds() {
 		return service.Plan{}, service.Invalid("overlap_ms").Say("The overlap is between 0 and 30 days.")
 	}
-	i, err := findIntegration(x.Env, b.ID)
+	i, err := FindIntegration(x.Env, b.ID)
 	return service.Plan{Target: org.Self, Key: service.HashedKey(x.Key[:]), Body: changeIntegration(&cfg.ChangeIntegration{Id: i.GetId(), What: &cfg.ChangeIntegration_Secret{Secret: next}}),
 		OK: func(event.Message) any {
 			return &protocol.RotateSecretOK{Secret: key.SigningSecret(next.Salt)}
@@ -97,7 +97,7 @@ func rotateSecret(_ context.Context, x *service.Exec, b *protocol.RotateSecret) 
 }
 
 func rotateToken(_ context.Context, x *service.Exec, b *protocol.OfIntegration) (service.Plan, *protocol.Error) {
-	i, err := findIntegration(x.Env, b.ID, id.Bot, id.Channel)
+	i, err := FindIntegration(x.Env, b.ID, id.Bot, id.Channel)
 	if err == nil && i.KeyUse() == centre.KeyUse_PROGRAM {
 		err = service.Invalid("id").Say("This kind of channel has no token.")
 	}

@@ -23,11 +23,11 @@ import (
 	"parley/service/wire"
 )
 
-// panelWithin is how long the company's system may take. The whole command ends before the 15 s after which the console gives up its
+// SignedWithin is how long the company's system may take. The whole command ends before the 15 s after which the console gives up its
 // connection.
 const (
-	panelWithin        = 10 * time.Second
-	panelCommandWithin = panelWithin + 3*time.Second
+	SignedWithin       = 10 * time.Second
+	panelCommandWithin = SignedWithin + 3*time.Second
 )
 
 // writes turns a row of NewRead into one that has a key, and that goes on when its session ends.
@@ -42,7 +42,7 @@ func (svc *Service) putPanel(ctx context.Context, x *service.Exec, b *protocol.P
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
-	return svc.putIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Panel{Panel: p}})
+	return svc.PutIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Panel{Panel: p}})
 }
 
 func listPanels(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.PanelsOK, *protocol.Error) {
@@ -55,11 +55,11 @@ func listPanels(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protoco
 
 func (svc *Service) testPanel(ctx context.Context, x *service.Exec, b *protocol.TestPanel) (*protocol.PanelOK, *protocol.Error) {
 	var r service.Reader
-	customer := sampleCustomer(&r, b.Email, b.SiteID)
+	customer := SampleCustomer(&r, b.Email, b.SiteID)
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	p, err := findIntegration(x.Env, b.ID, id.Panel)
+	p, err := FindIntegration(x.Env, b.ID, id.Panel)
 	if err != nil {
 		return nil, err
 	}
@@ -67,8 +67,8 @@ func (svc *Service) testPanel(ctx context.Context, x *service.Exec, b *protocol.
 	return call.send(ctx, x.Unique())
 }
 
-// sampleCustomer returns the customer of a test, from the fields email and site_id of its command.
-func sampleCustomer(r *service.Reader, email, siteID string) protocol.PanelCustomer {
+// SampleCustomer returns the customer of a test, from the fields email and site_id of its command.
+func SampleCustomer(r *service.Reader, email, siteID string) protocol.PanelCustomer {
 	email = r.LimitText("email", strings.TrimSpace(email), 254)
 	siteID = r.LimitText("site_id", strings.TrimSpace(siteID), 255)
 	return protocol.PanelCustomer{
@@ -125,7 +125,7 @@ type panelCall struct {
 
 // newPanelCall prepares the request for a conversation that the caller may read. It may block.
 func (svc *Service) newPanelCall(ctx context.Context, x *service.Exec, b *protocol.OfPanel) (*panelCall, *protocol.Error) {
-	p, err := findIntegration(x.Env, b.ID, id.Panel)
+	p, err := FindIntegration(x.Env, b.ID, id.Panel)
 	if err != nil {
 		return nil, err
 	}
@@ -180,7 +180,7 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	if c.data.Button != nil {
 		body.Type = protocol.PanelButtonPressed
 	}
-	ok, err := readPanel(c.svc.postSigned(ctx, c.panel, c.panel.Url, "msg_"+request.String(), body))
+	ok, err := readPanel(c.svc.PostSigned(ctx, c.panel, c.panel.Url, "msg_"+request.String(), body))
 	if err != nil {
 		return nil, panelFailed(outgoing.Describe(err))
 	}
@@ -194,15 +194,15 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	return ok, nil
 }
 
-// postSigned sends a request of a panel or a tool, with the secrets of its integration. It blocks.
-func (svc *Service) postSigned(
+// PostSigned sends a request of a panel or a tool, with the secrets of its integration. It blocks.
+func (svc *Service) PostSigned(
 	ctx context.Context, of *centre.Integration, url, requestID string, body any,
 ) (*outgoing.Answer, error) {
 	raw, err := protocol.AppendJSON(nil, body)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, panelWithin)
+	ctx, cancel := context.WithTimeout(ctx, SignedWithin)
 	defer cancel()
 	now := svc.Now()
 	secrets := of.Secrets(backend.ValidSecretKeys(svc.Backend, now), now)

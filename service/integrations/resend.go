@@ -14,7 +14,7 @@ import (
 )
 
 func resendWebhook(ctx context.Context, x *service.Exec, b *protocol.ResendWebhook) (service.Plan, *protocol.Error) {
-	w, err := findIntegration(x.Env, b.ID, id.Webhook)
+	w, err := FindIntegration(x.Env, b.ID, id.Webhook)
 	switch {
 	case err != nil:
 		return service.Plan{}, err
@@ -26,7 +26,7 @@ func resendWebhook(ctx context.Context, x *service.Exec, b *protocol.ResendWebho
 }
 
 func cancelWebhookResend(_ context.Context, x *service.Exec, b *protocol.OfIntegration) (service.Plan, *protocol.Error) {
-	w, err := findIntegration(x.Env, b.ID, id.Webhook)
+	w, err := FindIntegration(x.Env, b.ID, id.Webhook)
 	return service.Plan{Target: resending.Of(w.Ref().ID), Body: &rsd.Command{Body: &rsd.Command_Cancel{Cancel: true}}}, err
 }
 

@@ -9,7 +9,7 @@ import (
 	"parley/engine/centre"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/assistant"
+	"parley/service/toolschema"
 )
 
 // readTools returns the tools of put_bot. It may block.
@@ -25,7 +25,7 @@ func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*ce
 			Url: strings.TrimSpace(t.URL), Public: t.Public, Changes: t.Changes, Approval: t.Approval,
 		}
 		var err error
-		tool.Parameters, err = assistant.CheckSchema(t.Parameters)
+		tool.Parameters, err = toolschema.Check(t.Parameters)
 		switch {
 		case !centre.IsToolName(tool.Name):
 			return nil, service.Invalid(field + "name").Say("The name of a tool has 1 to 64 letters, digits, _ and -.")
@@ -38,7 +38,7 @@ func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*ce
 		case tool.Approval && !tool.Changes:
 			return nil, service.Invalid(field + "approval").Say("Only a tool that changes something can need approval.")
 		}
-		if bad := svc.checkURL(ctx, field+"url", tool.Url); bad != nil {
+		if bad := svc.CheckURL(ctx, field+"url", tool.Url); bad != nil {
 			return nil, bad
 		}
 		read.Tools = append(read.Tools, tool)

@@ -58,7 +58,7 @@ func (svc *Service) putWebhook(ctx context.Context, x *service.Exec, b *protocol
 	if u, err := url.Parse(strings.TrimSpace(b.URL)); err == nil && i.Name == "" {
 		i.Name = u.Host[:min(len(u.Host), 100)]
 	}
-	return svc.putIntegration(ctx, x, b.ID, i)
+	return svc.PutIntegration(ctx, x, b.ID, i)
 }
 
 func (svc *Service) listWebhooks(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.WebhooksOK, *protocol.Error) {
@@ -94,7 +94,7 @@ func (svc *Service) deliveries(ctx context.Context, of []*centre.Integration) []
 }
 
 func (svc *Service) testWebhook(ctx context.Context, x *service.Exec, b *protocol.OfIntegration) (*protocol.Attempt, *protocol.Error) {
-	i, err := findIntegration(x.Env, b.ID, id.Webhook, id.Bot)
+	i, err := FindIntegration(x.Env, b.ID, id.Webhook, id.Bot)
 	switch {
 	case err != nil:
 		return nil, err
@@ -108,7 +108,7 @@ func (svc *Service) testWebhook(ctx context.Context, x *service.Exec, b *protoco
 const maxAttempts = 100
 
 func (svc *Service) listAttempts(ctx context.Context, x *service.Exec, b *protocol.OfIntegration) (*protocol.AttemptsOK, *protocol.Error) {
-	i, err := findIntegration(x.Env, b.ID)
+	i, err := FindIntegration(x.Env, b.ID)
 	if err != nil || svc.Hooks == nil {
 		return &protocol.AttemptsOK{Attempts: []protocol.Attempt{}}, err
 	}

@@ -1,4 +1,4 @@
-package assistant
+package toolschema
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package assistant
+package toolschema
 
 import (
 	"encoding/json"
@@ -40,7 +40,7 @@ func TestTheCostOfArgumentsIsBounded(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			schemaLimit.Check(t, 0, func() {
-				_, err := checkArguments(c.schema, `{"a":`+c.a+`}`)
+				_, err := CheckArguments(c.schema, `{"a":`+c.a+`}`)
 				if !strings.Contains(fmt.Sprint(err), c.want) {
 					t.Errorf("got %v, want %q", err, c.want)
 				}
@@ -56,11 +56,11 @@ func FuzzSchema(f *testing.F) {
 		`{"a":"aa","b":1.50,"c":[1e9,{"a":null}]}`)
 	f.Fuzz(func(t *testing.T, parameters, arguments string) {
 		schemaLimit.Check(t, 0, func() {
-			stored, err := CheckSchema(json.RawMessage(parameters))
+			stored, err := Check(json.RawMessage(parameters))
 			if err != nil {
 				return
 			}
-			normal, err := checkArguments(stored, arguments)
+			normal, err := CheckArguments(stored, arguments)
 			if err == nil && !json.Valid([]byte(normal)) {
 				t.Errorf("the normal form is %q", normal)
 			}

@@ -1,4 +1,5 @@
-package assistant
+// Package toolschema checks the JSON schemas of the assistant's tools, and the arguments of their calls.
+package toolschema
 
 import (
 	"bytes"
@@ -19,8 +20,8 @@ import (
 // noParameters is the schema of a tool without arguments.
 const noParameters = `{"type":"object","properties":{}}`
 
-// CheckSchema returns the parameters of a tool as they are stored, or why they cannot be used.
-func CheckSchema(parameters json.RawMessage) (string, error) {
+// Check returns the parameters of a tool as they are stored, or why they cannot be used.
+func Check(parameters json.RawMessage) (string, error) {
 	if len(parameters) == 0 || string(parameters) == "null" {
 		return noParameters, nil
 	}
@@ -81,9 +82,9 @@ func firstCause(err error) error {
 	return invalid
 }
 
-// checkArguments returns the arguments of a call in their normal form, or why they are not valid.
+// CheckArguments returns the arguments of a call in their normal form, or why they are not valid.
 // That form has sorted keys and no duplicate, so the customer and the receiver read the same values.
-func checkArguments(parameters, arguments string) (string, error) {
+func CheckArguments(parameters, arguments string) (string, error) {
 	if utf8.RuneCountInString(arguments) > conversation.MaxToolArguments {
 		return "", errors.New("they are too long")
 	}

@@ -29,12 +29,12 @@ import (
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
 	"parley/service"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 // Options configure an Intake. All fields are required.
 type Options struct {
-	Service *integrations.Service
+	Service *channels.Service
 	// Store stores a file of a conversation. It returns nil if no message can have the file.
 	Store      func(ctx context.Context, conv id.ID, by event.Author, f receive.File) (*conv.Attachment, error)
 	Now        func() time.Time
@@ -240,8 +240,8 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 }
 
 // envelope describes the sender.
-func (t *taken) envelope() integrations.Envelope {
-	e := integrations.Envelope{
+func (t *taken) envelope() channels.Envelope {
+	e := channels.Envelope{
 		Inbox: t.inbox, Address: t.from.Address, Unconfirmed: t.doubt == conv.DoubtForged,
 		EnteredBy: t.namedBy, Key: t.startKey(),
 	}
@@ -318,7 +318,7 @@ type taken struct {
 	content [32]byte        // its contentKey
 	from    receive.Address // normalised; the address may be empty
 	doubt   string          // as in conv.Post
-	sender  *integrations.Sender
+	sender  *channels.Sender
 	forward *forward        // nil unless an agent has forwarded it
 	namedBy *service.Caller // nil unless a supervisor has named its sender
 

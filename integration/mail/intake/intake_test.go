@@ -78,7 +78,7 @@ func with(t *testing.T, o gatewaytest.Options, f func(t *testing.T, r *rig)) {
 			Archive:       archive.Options{Exporter: export.Exporter{Backend: n}},
 		})
 		f(t, &rig{t: t, node: n, store: store, Intake: intake.New(intake.Options{
-			Service: all.Integrations, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
+			Service: all.Channels, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
 			Store: func(_ context.Context, c id.ID, by event.Author, f receive.File) (*conv.Attachment, error) {
 				return store.Attach(c, by, f.Name, f.Data)
 			},

@@ -46,7 +46,7 @@ func (t *taken) allowsOriginal(inbox id.ID) bool {
 	return config.Inbox(inbox).KeepsOriginal(masked)
 }
 
-// Display implements integrations.Intake.
+// Display implements channels.Intake.
 func (i *Intake) Display(ctx context.Context, raw []byte) (*protocol.Original, *protocol.Error) {
 	select {
 	case i.displaying <- struct{}{}:

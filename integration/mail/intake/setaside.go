@@ -139,7 +139,7 @@ func readAnyway(raw []byte, from string) *receive.Mail {
 	return m
 }
 
-// Accept implements integrations.Intake.
+// Accept implements channels.Intake.
 func (i *Intake) Accept(ctx context.Context, m *asd.Mail, raw []byte, address string, by *service.Caller) (id.ID, *protocol.Error) {
 	t := i.begin(id.FromBytes(m.Inbox), raw, m.CheckedBy)
 	t.accepted, t.byHand = true, true

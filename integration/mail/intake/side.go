@@ -18,7 +18,7 @@ import (
 	"parley/integration/mail/text"
 	"parley/service"
 	"parley/service/backend"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 // errSideGone sets aside an answer that has no side conversation any more.
@@ -193,7 +193,7 @@ func (t *taken) sideAnswer() (*conv.Post, []receive.File) {
 	return p, files
 }
 
-func (t *taken) sendToSide(ctx context.Context, target *integrations.SideTarget) sendFunc {
+func (t *taken) sendToSide(ctx context.Context, target *channels.SideTarget) sendFunc {
 	return func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error) {
 		target.Further = p.People == nil
 		if target.Further {

@@ -8,7 +8,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
 	"parley/integration/mail/receive"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 // sideParties are the addresses that have taken part in a side conversation.
@@ -60,7 +60,7 @@ func (t *taken) sideAuthor() (from receive.Address, direct bool) {
 
 // addSidePeople adds to an answer who has sent it to whom. Anybody who has the token can answer,
 // but an answer with a doubt does not change who gets the next e-mail.
-func (t *taken) addSidePeople(p *conv.Post, target *integrations.SideTarget, asked sideParties) {
+func (t *taken) addSidePeople(p *conv.Post, target *channels.SideTarget, asked sideParties) {
 	m, from := t.mail, t.from.Address
 	p.People = &conv.MailPeople{From: from, FromName: t.from.Name, To: normal(m.Addressees), Cc: normal(m.Cc)}
 	replyTo := normal([]receive.Address{m.ReplyTo})

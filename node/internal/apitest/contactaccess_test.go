@@ -20,7 +20,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/node/nodetest"
 	"parley/service"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 var hrQueue, hrInbox = id.ID{1: 2, 15: 9}, id.ID{1: 1, 15: 9}
@@ -81,9 +81,9 @@ func (h *hrCentre) record(address string) id.Ref {
 
 func (h *hrCentre) newKey() id.ID { return h.Node.Derive("key", []byte(h.key())) }
 
-func (h *hrCentre) sender(inbox id.ID, address string) *integrations.Sender {
+func (h *hrCentre) sender(inbox id.ID, address string) *channels.Sender {
 	h.t.Helper()
-	s, err := h.App.Integrations.Sender(h.t.Context(), integrations.Envelope{Inbox: inbox, Address: address})
+	s, err := h.App.Channels.Sender(h.t.Context(), channels.Envelope{Inbox: inbox, Address: address})
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 func convsOf(rows []protocol.Row) (convs []string) {
@@ -36,7 +36,7 @@ func (h *hrCentre) enterEverywhere(address string) []string {
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	unconfirmed, err := h.admit(integrations.Envelope{Inbox: gatewaytest.Inbox, Address: address, Unconfirmed: true})
+	unconfirmed, err := h.admit(channels.Envelope{Inbox: gatewaytest.Inbox, Address: address, Unconfirmed: true})
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -208,7 +208,7 @@ func TestAnErasureRemovesTheSuspendedEmailOfAnAddressThatItsRequesterSees(t *tes
 func TestTheBanOfUnconfirmedEmailDoesNotRefuseTheCustomer(t *testing.T) {
 	withHRAt(t, 0, func(h *hrCentre) {
 		h.mail(hrInbox, eva, "Eva", nil)
-		unconfirmed := integrations.Envelope{Inbox: gatewaytest.Inbox, Address: eva, Unconfirmed: true}
+		unconfirmed := channels.Envelope{Inbox: gatewaytest.Inbox, Address: eva, Unconfirmed: true}
 		s, _ := h.admit(unconfirmed)
 		forged := h.write(s, &conv.Post{Doubt: conv.DoubtForged})
 		h.expect("", h.apiKey, "ban", protocol.PutBan{Contact: h.contactOf(forged), Reason: "Spam"})

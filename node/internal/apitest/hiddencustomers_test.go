@@ -21,7 +21,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 	"parley/service"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 // Each history is played twice: with the customers of HR, and without them. Support enters their
@@ -110,7 +110,7 @@ func (h *history) stepOfHR() {
 	inbox, record := id.Format(id.Inbox, hrInbox), h.record(address)
 	switch step {
 	case 0:
-		s, err := h.admit(integrations.Envelope{Inbox: hrInbox, Address: address})
+		s, err := h.admit(channels.Envelope{Inbox: hrInbox, Address: address})
 		if err == nil { // unless she is banned
 			h.hidden = append(h.hidden, h.contactOf(h.write(s, &conv.Post{})))
 		}
@@ -154,7 +154,7 @@ func (h *history) stateOfHR() (state string) {
 		}
 	}
 	for _, address := range hiddenAddresses {
-		s, err := h.admit(integrations.Envelope{Inbox: hrInbox, Address: address})
+		s, err := h.admit(channels.Envelope{Inbox: hrInbox, Address: address})
 		state += fmt.Sprintln(err, s != nil && s.Muted != nil)
 	}
 	return state + string(h.ask(h.admin, "set_aside_mails", protocol.Empty{}).body)
@@ -315,18 +315,18 @@ func (h *hrCentre) contactOf(conversation string) string {
 	return id.Format(id.Contact, id.FromBytes(h.Node.Conversation(c).Contact))
 }
 
-func (h *hrCentre) admit(e integrations.Envelope) (*integrations.Sender, *protocol.Error) {
-	return h.App.Integrations.Sender(h.t.Context(), e)
+func (h *hrCentre) admit(e channels.Envelope) (*channels.Sender, *protocol.Error) {
+	return h.App.Channels.Sender(h.t.Context(), e)
 }
 
 // forwarded describes an e-mail that the agent has forwarded to Support.
-func (h *hrCentre) forwarded(address string) integrations.Envelope {
+func (h *hrCentre) forwarded(address string) channels.Envelope {
 	agent := service.PersonOf(gatewaytest.People()[0], h.Node.Config())
-	return integrations.Envelope{Inbox: gatewaytest.Inbox, Address: address, EnteredBy: &agent, Key: h.newKey()}
+	return channels.Envelope{Inbox: gatewaytest.Inbox, Address: address, EnteredBy: &agent, Key: h.newKey()}
 }
 
 // write begins a ticket with an e-mail that has the other fields of p.
-func (h *hrCentre) write(s *integrations.Sender, p *conv.Post) string {
+func (h *hrCentre) write(s *channels.Sender, p *conv.Post) string {
 	h.t.Helper()
 	p.Text, p.Via = "Hello", channel.Email.Via
 	c, err := s.Ticket(h.t.Context(), h.newKey(), "Eva", "Question", p)
@@ -342,7 +342,7 @@ func (h *hrCentre) suspend(inbox id.ID, address string) {
 		Id: h.newKey().Bytes(), Inbox: inbox.Bytes(), Address: address, Reason: asd.Reason_LIST,
 		Contacts: [][]byte{h.record(address).ID.Bytes()}, Size: 1,
 	}
-	if _, err := h.App.Integrations.SetAside(h.t.Context(), m, []byte("x"), false); err != nil {
+	if _, err := h.App.Channels.SetAside(h.t.Context(), m, []byte("x"), false); err != nil {
 		h.t.Fatal(err)
 	}
 }

@@ -181,7 +181,7 @@ func (p *reader) keepOriginal() {
 	p.t.Helper()
 	c, err := id.Parse(id.Conversation, p.conv)
 	p.ok(err)
-	if err := p.node.App.Integrations.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
+	if err := p.node.App.Channels.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
 		p.t.Fatal(err)
 	}
 }

@@ -22,9 +22,9 @@ import (
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/service"
+	articleservice "parley/service/articles"
 	"parley/service/assistant"
 	"parley/service/backend"
-	"parley/service/conversations"
 	"parley/service/meaning"
 )
 
@@ -182,7 +182,7 @@ func (b *knowledgeBase) ask(ctx context.Context, question, language string) (f f
 
 	env := &service.Env{Backend: b, Meaning: b.meaning}
 	browse := &protocol.BrowseArticles{Query: question, Language: language, Limit: pageResults}
-	page, failed := conversations.BrowseArticles(ctx, env, anyInbox, browse)
+	page, failed := articleservice.Browse(ctx, env, anyInbox, browse)
 	if failed != nil {
 		return f, failed
 	}

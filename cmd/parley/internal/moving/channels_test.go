@@ -14,7 +14,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/integration/mail/intake"
-	"parley/service/integrations"
+	"parley/service/channels"
 )
 
 // This file has the ways in which customers reach the centre of a rig.
@@ -55,7 +55,7 @@ func (r *rig) signsIn(inbox, user string) string {
 // mails returns the conversation that has the e-mail as its last message, or an empty row.
 func (r *rig) mails(inbox, from, text string) protocol.ListRow {
 	r.t.Helper()
-	in := intake.New(intake.Options{Service: r.node.App.Integrations, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
+	in := intake.New(intake.Options{Service: r.node.App.Channels, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	raw := fmt.Sprintf("From: %s\r\nTo: help@shop.example\r\nSubject: Tent\r\nMessage-ID: <%s@example.org>\r\n\r\n%s\r\n", from, rand.Text(), text)
 	must(r.t, in.Take(r.t.Context(), r.inboxID(inbox), []byte(raw), ""))
 	return r.rowWith(text)
@@ -80,11 +80,11 @@ func (r *rig) writesByWhatsApp(inbox, user, phone, text string) protocol.ListRow
 		account := &protocol.PutWhatsApp{AccountID: "1", PhoneNumberID: fmt.Sprint(r.node.Config().Version), AccessToken: "token", AppSecret: "secret"}
 		ask[any](r, "put_channel", protocol.PutChannel{Inbox: id.Format(id.Inbox, i), Kind: "whatsapp", WhatsApp: account})
 	}
-	m := &integrations.Incoming{ID: rand.Text(), From: user, Alias: phone, AliasMayPass: true, Text: text}
+	m := &channels.Incoming{ID: rand.Text(), From: user, Alias: phone, AliasMayPass: true, Text: text}
 	if user == "" {
 		m.From, m.Alias = phone, ""
 	}
-	if _, err := r.node.App.Integrations.Receive(r.t.Context(), r.node.Config().ChannelOf(i), m); err != nil && err.Code != protocol.Banned {
+	if _, err := r.node.App.Channels.Receive(r.t.Context(), r.node.Config().ChannelOf(i), m); err != nil && err.Code != protocol.Banned {
 		r.t.Fatal(err)
 	}
 	return r.rowWith(text)

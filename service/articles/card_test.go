@@ -1,4 +1,4 @@
-package conversations_test
+package articles_test
 
 import (
 	"strings"
