@@ -88,7 +88,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 // functions run a test in such a bubble.
 func TestNoTestSleepsForReal(t *testing.T) {
 	bubbles := []string{
-		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "withLists(t,", "withHRAt(t,",
+		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "nodetest.Bubble(t,", "withLists(t,", "withHRAt(t,",
 		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "withDesks(t,", "inBubble(t,",
 		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{", "withGateways(t,",
 	}

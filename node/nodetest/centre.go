@@ -69,10 +69,7 @@ func (c *Centre) keepSessions() {
 func (c *Centre) now() time.Time { return time.Now().Add(time.Duration(c.skipped.Load())) }
 
 // Pass lets time pass, and waits until the node is idle.
-func (c *Centre) Pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
-}
+func (c *Centre) Pass(d time.Duration) { Pass(d) }
 
 // Skip is like Pass for hours or days, in which the idle timers of a node would fire millions of times. Only the last minute passes. For
 // the rest the centre's clock is set forward, so it is ahead of time.Now afterwards.

@@ -62,6 +62,12 @@ func Bubble(t *testing.T, test func(*testing.T)) {
 	synctest.Test(t, test)
 }
 
+// Pass lets time pass in a bubble, and waits until the node is idle.
+func Pass(d time.Duration) {
+	time.Sleep(d)
+	synctest.Wait()
+}
+
 // Start starts a Rig, which stops with the test.
 func Start(t testing.TB, o Options) *Rig {
 	t.Helper()

@@ -99,7 +99,7 @@ func TestAMovedSideMessageIsErasedWithTheConversationInWhichItsThreadBegan(t *te
 		ask[any](a, "merge_contacts", object{"contact": target.Contact, "with": source.Contact})
 		ask[any](a, "merge_conversations", object{"conv": source.Conv, "into": target.Conv})
 		answer := &conv.Post{Text: "Signed by Cy", People: &conv.MailPeople{From: "desk@carrier.example"}}
-		svc := a.gateway.Service().Integrations
+		svc := a.node.App.Channels
 		asked, _ := id.Parse(id.Conversation, source.Conv)
 		side, refusal := svc.LocateSide(t.Context(), asked, 1, false)
 		if refusal == nil {

@@ -89,7 +89,7 @@ func (r *rig) send(ctx context.Context, command string, body, ok any) error {
 // ask sends a command that has to succeed, after the indexes have caught up.
 func ask[O any](r *rig, command string, body any) (ok O) {
 	r.t.Helper()
-	time.Sleep(2 * time.Second)
+	nodetest.Pass(2 * time.Second)
 	must(r.t, r.send(r.t.Context(), command, body, &ok))
 	return ok
 }
