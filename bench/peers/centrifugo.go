@@ -31,7 +31,7 @@ type centrifugo struct {
 
 func startCentrifugo(program string) starter {
 	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
-		at, err := freeAddress()
+		at, err := s.freeAddress()
 		if err == nil {
 			err = s.write("config.json", centrifugoConfig, at.Port)
 		}

@@ -60,7 +60,7 @@ func (d databases) startPostgres(ctx context.Context, s *sandbox, password strin
 	if err := command("initdb", "-D", data, "-U", "postgres", "-E", "UTF8", "-A", "scram-sha-256", "--pwfile", secret).Run(); err != nil {
 		return nil, fmt.Errorf("initdb: %w", err)
 	}
-	at, err := freeAddress()
+	at, err := s.freeAddress()
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (d databases) startPostgres(ctx context.Context, s *sandbox, password strin
 }
 
 func (d databases) startRedis(ctx context.Context, s *sandbox, password string) (*net.TCPAddr, error) {
-	at, err := freeAddress()
+	at, err := s.freeAddress()
 	if err == nil {
 		err = s.write("redis.conf", "bind 127.0.0.1\nport %d\nrequirepass %s\n", at.Port, password)
 	}

@@ -41,7 +41,7 @@ type jetStream struct {
 
 func startJetStream(program string, nodes int) starter {
 	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
-		addresses, err := freeAddresses(2 * nodes)
+		addresses, err := s.freeAddresses(2 * nodes)
 		if err != nil {
 			return nil, err
 		}

@@ -87,7 +87,7 @@ func (f libreDeskFiles) start(ctx context.Context, s *sandbox) (scenario.Protoco
 	if err != nil {
 		return nil, err
 	}
-	at, err := freeAddress()
+	at, err := s.freeAddress()
 	if err == nil {
 		err = s.write("bench.toml", libreDeskConfig, (rand.Text() + rand.Text())[:32], at, postgres.Port, redis, password)
 	}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"os"
 	"os/exec"
@@ -16,6 +17,7 @@ import (
 
 	"parley/bench/measure"
 	"parley/bench/scenario"
+	"parley/internal/freeport"
 )
 
 // server is a product that is measured.
@@ -33,6 +35,7 @@ type sandbox struct {
 	dir      string
 	log      *os.File
 	children []*measure.Child
+	ports    []io.Closer // the locks of its ports
 }
 
 // measure measures a new server. An error has the last lines that its processes have written.
@@ -49,6 +52,9 @@ func (s server) measure(ctx context.Context, load scenario.Pairs) (report *scena
 	defer func() {
 		for _, c := range slices.Backward(box.children) {
 			c.Stop()
+		}
+		for _, lock := range box.ports {
+			_ = lock.Close()
 		}
 	}()
 	protocol, err := s.start(ctx, box)
@@ -116,24 +122,24 @@ func (s *sandbox) write(name, format string, args ...any) error {
 	return os.WriteFile(filepath.Join(s.dir, name), fmt.Appendf(nil, format, args...), 0o600)
 }
 
-// freeAddress returns an address on loopback at which nothing listens.
-func freeAddress() (*net.TCPAddr, error) {
-	all, err := freeAddresses(1)
+// freeAddress returns an address on loopback that is reserved until the round ends.
+func (s *sandbox) freeAddress() (*net.TCPAddr, error) {
+	port, lock, err := freeport.Reserve()
 	if err != nil {
 		return nil, err
 	}
-	return all[0], nil
+	s.ports = append(s.ports, lock)
+	return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: port}, nil
 }
 
-// freeAddresses returns several different ones.
-func freeAddresses(n int) (all []*net.TCPAddr, err error) {
+// freeAddresses returns several of them.
+func (s *sandbox) freeAddresses(n int) (all []*net.TCPAddr, err error) {
 	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
+		at, err := s.freeAddress()
 		if err != nil {
 			return nil, err
 		}
-		defer l.Close()
-		all = append(all, l.Addr().(*net.TCPAddr))
+		all = append(all, at)
 	}
 	return all, nil
 }

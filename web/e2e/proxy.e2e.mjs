@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -11,20 +10,13 @@ import { until } from './lib/listen.mjs';
 import { makers, pocket, subscribable } from './lib/makers.mjs';
 import { administrator } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
+import { reservePort } from './lib/ports.mjs';
 
 const NGINX = ['nginx', '/usr/sbin/nginx'].find((name) => spawnSync(name, ['-v']).status === 0);
 const skip = !NGINX && 'there is no nginx';
 let place;
 let proxy;
 let service;
-
-const freePort = () =>
-  new Promise((resolve) => {
-    const probe = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = probe.address();
-      probe.close(() => resolve(port));
-    });
-  });
 
 /** The code block of the page that has this line, without its indentation. */
 function example(line) {
@@ -42,7 +34,7 @@ function example(line) {
 /** Starts nginx with the two examples; what differs is the address, the certificate and the port of the node. */
 async function startNginx(node) {
   const folder = mkdtempSync(join(tmpdir(), 'parley-nginx-'));
-  const port = await freePort();
+  const port = await reservePort();
   mkdirSync(join(folder, 'logs'));
   const below = example('location /support/ {');
   const site = example('location / {')

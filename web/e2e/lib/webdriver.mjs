@@ -3,12 +3,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { WebSocket } from 'ws';
 import { until } from './listen.mjs';
+import { reservePort } from './ports.mjs';
 
 /** Starts a program and waits for a line of its output that matches. */
 async function program(command, args, { env, stdio = ['ignore', 'pipe', 'pipe'] }, output, pattern) {
@@ -116,7 +116,7 @@ export async function webkitScreen() {
 /** WebKit, the engine of Safari, by classic WebDriver. */
 export async function webkit() {
   const screen = await webkitScreen();
-  const port = await free();
+  const port = await reservePort();
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { env: screen.env, stdio: 'ignore' });
   const call = async (path, body, method = 'POST') => {
     const answer = await fetch(`http://127.0.0.1:${port}/session${path}`, {
@@ -141,15 +141,6 @@ export async function webkit() {
       await screen.end();
     },
   });
-}
-
-/** A port that nobody has. */
-async function free() {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address();
-  await new Promise((closed) => server.close(closed));
-  return port;
 }
 
 /** Adds `within(frame)`: hands that find things by their names in that frame, and in frames of its own origin inside. */
