@@ -12,6 +12,7 @@ import (
 	"parley/client"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // simulatedAt is the end of every simulated customer's e-mail address.
@@ -83,7 +84,7 @@ func (c customer) visit(ctx context.Context, base string) error {
 			return nil
 		}
 		session.Tell("typing", map[string]any{"conv": started.Conv, "on": true})
-		if !pause(ctx, longestTyping-seconds(c.dice, 0, 6)) {
+		if !backoff.Sleep(ctx, longestTyping-seconds(c.dice, 0, 6)) {
 			return nil
 		}
 		if err := session.Do(ctx, "send", map[string]any{"conv": started.Conv, "text": turn.Text}, nil); err != nil {
@@ -116,16 +117,4 @@ func signal(c chan struct{}) {
 
 func seconds(dice *mathrand.Rand, least, most int) time.Duration {
 	return time.Duration(least+dice.IntN(most-least+1)) * time.Second
-}
-
-// pause waits and reports whether there is reason to go on.
-func pause(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }

@@ -14,6 +14,7 @@ import (
 	"parley/bench/people"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 const signOutWithin = 2 * time.Second
@@ -150,7 +151,7 @@ func (a *simulatedAgent) answerOffer(ctx context.Context, o protocol.Offer) erro
 	if !isSimulated(row.Email) {
 		return a.session.Do(ctx, "decline", offer, nil)
 	}
-	if !pause(ctx, seconds(diceOf(o.Conv), 2, 4)) {
+	if !backoff.Sleep(ctx, seconds(diceOf(o.Conv), 2, 4)) {
 		return nil
 	}
 	if err := a.session.Do(ctx, "accept", offer, nil); err != nil {
@@ -173,11 +174,11 @@ func (a *simulatedAgent) talk(ctx context.Context, conv string) error {
 			return a.session.Do(ctx, "resolve", map[string]any{"conv": conv}, nil)
 		}
 		a.session.Tell("typing", map[string]any{"conv": conv, "on": true})
-		if !pause(ctx, seconds(dice, 3, 7)) {
+		if !backoff.Sleep(ctx, seconds(dice, 3, 7)) {
 			return nil
 		}
 		err = a.session.Do(ctx, "send", map[string]any{"conv": conv, "text": reply}, nil)
-		if err != nil || !pause(ctx, longestTyping+seconds(dice, 2, 6)) {
+		if err != nil || !backoff.Sleep(ctx, longestTyping+seconds(dice, 2, 6)) {
 			return err
 		}
 	}

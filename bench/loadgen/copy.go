@@ -11,6 +11,7 @@ import (
 	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 	"parley/internal/zone"
 )
 
@@ -135,7 +136,7 @@ func (c *copier) read(ctx context.Context, cmd string, body, answer any, partial
 		if err := c.api.Do(ctx, cmd, body, answer); err != nil || !*partial {
 			return err
 		}
-		measure.Pause(ctx, time.Second)
+		backoff.Sleep(ctx, time.Second)
 	}
 	return errors.New("the reports of the centre are incomplete at the moment; see parley cluster status")
 }

@@ -15,6 +15,7 @@ import (
 	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/bench/people"
+	"parley/internal/backoff"
 	"parley/internal/dispatch"
 )
 
@@ -162,7 +163,7 @@ func (g *Generator) Arrive(
 	defer g.running.Go(workers.Close)
 	for at := range times {
 		due := begin.Add(at)
-		if wait := time.Until(due); ctx.Err() != nil || wait > 0 && !measure.Pause(ctx, wait) {
+		if wait := time.Until(due); ctx.Err() != nil || wait > 0 && !backoff.Sleep(ctx, wait) {
 			return
 		}
 		number := int(g.Arrivals.Add(1) - 1)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"parley/bench/fixture"
-	"parley/bench/measure"
+	"parley/internal/backoff"
 )
 
 // maxParts limits the generators of one scenario.
@@ -62,7 +62,7 @@ func (r *run) awaitParts(ctx context.Context) error {
 		return err
 	}
 	sawForeign := false
-	for late := time.Now().Add(r.WaitForParts); r.WaitForParts > 0; measure.Pause(ctx, lookEvery) {
+	for late := time.Now().Add(r.WaitForParts); r.WaitForParts > 0; backoff.Sleep(ctx, lookEvery) {
 		missing, foreign, err := r.missingParts(ctx, r.Fixture.API)
 		if err != nil || len(missing) == 0 {
 			return err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"parley/bench/measure"
+	"parley/internal/backoff"
 )
 
 // Sample has the figures of one second.
@@ -41,7 +42,7 @@ type NodeLoad struct {
 // watchNodes reads the status of the cluster each second. That may take longer while a node does not answer.
 func (r *run) watchNodes(ctx context.Context) {
 	var next time.Time
-	for ; r.Status != nil && ctx.Err() == nil; measure.Pause(ctx, time.Until(next)) {
+	for ; r.Status != nil && ctx.Err() == nil; backoff.Sleep(ctx, time.Until(next)) {
 		next = time.Now().Add(time.Second)
 		status, err := r.Status(ctx)
 		if err != nil {
@@ -71,7 +72,7 @@ func (r *run) recordTimeline(ctx context.Context, begin time.Time) {
 	var before Counts
 	cpu, seconds := measure.OwnCPU(), int(math.Ceil(r.schedule.duration().Seconds()))
 	for second := 1; second <= seconds; second++ {
-		if !measure.Pause(ctx, time.Until(begin.Add(time.Duration(second)*time.Second))) {
+		if !backoff.Sleep(ctx, time.Until(begin.Add(time.Duration(second)*time.Second))) {
 			return
 		}
 		now, used := r.counts(), measure.OwnCPU()

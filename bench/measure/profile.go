@@ -15,6 +15,8 @@ import (
 	"strings"
 	"time"
 
+	"parley/internal/backoff"
+
 	"github.com/google/pprof/profile"
 )
 
@@ -69,9 +71,9 @@ func (p *Profiles) Start(ctx context.Context, d time.Duration) {
 	}
 	go func() {
 		var err error
-		for left := time.Duration(seconds) * time.Second; left > 0 && err == nil && Pause(ctx, min(left, scrapeEvery)/2); left -= scrapeEvery {
+		for left := time.Duration(seconds) * time.Second; left > 0 && err == nil && backoff.Sleep(ctx, min(left, scrapeEvery)/2); left -= scrapeEvery {
 			_, err = ReadMetrics(ctx, p.Ops)
-			Pause(ctx, min(left, scrapeEvery)/2)
+			backoff.Sleep(ctx, min(left, scrapeEvery)/2)
 		}
 		p.saved <- err
 	}()
@@ -83,7 +85,7 @@ func (p *Profiles) saveClients(ctx context.Context, d time.Duration) error {
 	if pprof.StartCPUProfile(&cpu) != nil {
 		return nil // that of an aborted measurement is still being taken
 	}
-	Pause(ctx, d)
+	backoff.Sleep(ctx, d)
 	pprof.StopCPUProfile()
 	return errors.Join(os.MkdirAll(p.Dir, 0o755), os.WriteFile(filepath.Join(p.Dir, "clients.pprof"), cpu.Bytes(), 0o644))
 }

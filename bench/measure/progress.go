@@ -8,6 +8,7 @@ import (
 
 	"github.com/cheggaaa/pb/v3"
 
+	"parley/internal/backoff"
 	"parley/node/ops"
 )
 
@@ -39,7 +40,7 @@ func Rest(ctx context.Context, d time.Duration, stage string, progress Progress)
 	end, seconds := time.Now().Add(d), int(d.Seconds())
 	for done := 0; time.Until(end) > 0 && ctx.Err() == nil; done++ {
 		progress(stage, done, seconds)
-		Pause(ctx, min(time.Second, time.Until(end)))
+		backoff.Sleep(ctx, min(time.Second, time.Until(end)))
 	}
 	progress(stage, seconds, seconds)
 }

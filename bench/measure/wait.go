@@ -32,18 +32,6 @@ func Await[T any](ctx context.Context, from <-chan T, patience time.Duration) (T
 	}
 }
 
-// Pause waits, and returns false if the context has ended first.
-func Pause(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
-
 // AtOnce is how many clients are set up, or check their conversations, at the same time.
 const AtOnce = 64
 

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"parley/bench/fixture"
-	"parley/bench/measure"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // Arrival is a customer who comes at a set time, has one conversation, and leaves if nobody answers.
@@ -78,7 +78,7 @@ func (c *Customer) connectPatiently(
 		if refused || attempt%len(c.group.Gateways) == 0 {
 			wait = time.Second/2 + rand.N(time.Second)
 		}
-		if waiting.Err() != nil || !measure.Pause(waiting, wait) {
+		if waiting.Err() != nil || !backoff.Sleep(waiting, wait) {
 			c.countAbandoned(talking)
 			if !refused && time.Since(c.arrival.Due) > unreachableAfter {
 				c.group.Fail("a customer could not connect: %v", err)

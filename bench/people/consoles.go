@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/bench/measure"
+	"parley/internal/backoff"
 )
 
 // Consoles are those of several people.
@@ -24,7 +25,7 @@ func (all Consoles) Bytes() (sum float64) {
 func (all Consoles) await(ctx context.Context, what string, holds func(*Console) bool) error {
 	for _, c := range all {
 		for late := time.Now().Add(c.group.Patience); !holds(c); {
-			if !measure.Pause(ctx, 20*time.Millisecond) {
+			if !backoff.Sleep(ctx, 20*time.Millisecond) {
 				return ctx.Err()
 			}
 			if time.Now().After(late) {
@@ -77,7 +78,7 @@ func (all Consoles) LargestAgentPush(
 		return 0, err
 	}
 	err = all.await(ctx, "the push of a deactivation", func(c *Console) bool { return c.agentBytes.Load() > 0 })
-	measure.Pause(ctx, settle)
+	backoff.Sleep(ctx, settle)
 	for _, c := range all {
 		most = max(most, float64(c.agentBytes.Load()))
 	}

@@ -10,6 +10,7 @@ import (
 	"parley/bench/measure"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // Play replays dialogues until talking ends, in an order that differs for each customer but not between runs. After a
@@ -38,7 +39,7 @@ func (c *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
 func (c *Customer) replay(ctx, talking context.Context, d Dialogue) error {
 	c.StartDue = c.StartDue.Add(c.StartEvery)
 	late := c.StartEvery > 0 && time.Until(c.StartDue) <= 0
-	if c.StartEvery > 0 && !late && !measure.Pause(talking, time.Until(c.StartDue)) {
+	if c.StartEvery > 0 && !late && !backoff.Sleep(talking, time.Until(c.StartDue)) {
 		return nil
 	}
 	first, sent, err := c.start(ctx, d.Turns[0].Text)
@@ -98,7 +99,7 @@ func (c *Customer) start(ctx context.Context, text string) (delivery, time.Time,
 		var started startAnswer
 		key, sent := c.conn.Key(), time.Now()
 		_, err := c.group.do(ctx, c.conn, "start", key, body, &started)
-		if fixture.CodeOf(err) != "conversation_open" || sent.After(late) || !measure.Pause(ctx, stillOpen) {
+		if fixture.CodeOf(err) != "conversation_open" || sent.After(late) || !backoff.Sleep(ctx, stillOpen) {
 			c.record = entry{conv: started.Conv, keys: []string{key}}
 			return delivery{key: key, seq: started.Seq}, sent, err
 		}

@@ -10,9 +10,9 @@ import (
 	"time"
 	"unicode"
 
-	"parley/bench/measure"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // The contact centre of Chats.Mixed. These are assumptions, not measurements of a real centre.
@@ -42,7 +42,7 @@ func (m *Mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
 
 // arrive waits for the next customer, who has a new connection and is unknown to the centre. It returns false if the time is over.
 func (c *Customer) arrive(ctx, talking context.Context) (bool, error) {
-	if !measure.Pause(talking, time.Duration(c.Mix.chance.Int64N(int64(c.Mix.Within)+1))) {
+	if !backoff.Sleep(talking, time.Duration(c.Mix.chance.Int64N(int64(c.Mix.Within)+1))) {
 		return false, nil
 	}
 	c.Mix.Within = 2 * MixedGap * c.Every
@@ -55,13 +55,13 @@ func (c *Customer) arrive(ctx, talking context.Context) (bool, error) {
 		err := c.Connect(ctx)
 		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && c.Mix.Outage {
 			c.group.Counters.TurnedAway.Add(1)
-			if !measure.Pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
+			if !backoff.Sleep(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
 				return false, nil
 			}
 			continue
 		}
 		waited += time.Second
-		if err == nil || !c.Mix.Outage || waited > c.group.Patience || !measure.Pause(ctx, time.Second) {
+		if err == nil || !c.Mix.Outage || waited > c.group.Patience || !backoff.Sleep(ctx, time.Second) {
 			return true, err
 		}
 	}
@@ -104,7 +104,7 @@ func (c *Customer) changePage() {
 
 // Supervise reads a list, a search and a report in turn, one at each interval, until talking ends.
 func (w *Watcher) Supervise(ctx, talking context.Context, every time.Duration, corpus []Dialogue) error {
-	for n, wait := 0, rand.N(every+1); measure.Pause(talking, wait); n, wait = n+1, every {
+	for n, wait := 0, rand.N(every+1); backoff.Sleep(talking, wait); n, wait = n+1, every {
 		cmd, body, now := "list", map[string]any{}, time.Now()
 		switch n % 3 {
 		case 1:

@@ -14,6 +14,7 @@ import (
 	"parley/bench/people"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // The centre of the scenario. These are assumptions, not measurements of a real centre.
@@ -207,7 +208,7 @@ func (r *centreRun) changeSettings(ctx, working context.Context) error {
 		defer admin.Close()
 	}
 	f := r.g.Fixture
-	for n := 0; err == nil && measure.Pause(working, time.Duration(float64(changeEvery)/r.Speed)); n++ {
+	for n := 0; err == nil && backoff.Sleep(working, time.Duration(float64(changeEvery)/r.Speed)); n++ {
 		i, name := n%r.Agents, fmt.Sprintf("%s, change %d", f.Name, n)
 		cmd, body := "put_agent", f.AgentFields(i)
 		body["name"] = name

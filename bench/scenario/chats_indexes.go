@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"parley/bench/measure"
+	"parley/internal/backoff"
 )
 
 // IndexWork is what the servers do after a measurement, until lists, search, reports and audit have processed all of it.
@@ -36,7 +37,7 @@ func (c Chats) addIndexWork(ctx context.Context, rep *Report) error {
 	began, before := time.Now(), measure.ReadUsages(c.PIDs).Sum().CPU
 	for caughtUp := false; time.Since(began) < idleWithin; {
 		c.Progress("waiting for the indexes", 0, 0)
-		used := measure.CPUOf(c.PIDs, func() { measure.Pause(ctx, time.Second) })
+		used := measure.CPUOf(c.PIDs, func() { backoff.Sleep(ctx, time.Second) })
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

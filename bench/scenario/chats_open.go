@@ -8,6 +8,7 @@ import (
 	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/client"
+	"parley/internal/backoff"
 )
 
 // Enqueue starts a conversation for each of so many new customers, who wait without a connection. It uses the gateways in turn.
@@ -31,7 +32,7 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 	}
 	rep.PerOpen, err = measure.MemoryOfEach(ctx, c.Ops, c.Open, func() error {
 		err := Enqueue(ctx, c.Gateways, stage.Inbox, c.Open, c.Progress)
-		for late := time.Now().Add(time.Minute); err == nil && time.Now().Before(late); measure.Pause(ctx, 200*time.Millisecond) {
+		for late := time.Now().Add(time.Minute); err == nil && time.Now().Before(late); backoff.Sleep(ctx, 200*time.Millisecond) {
 			var m map[string]float64
 			if m, err = measure.ReadMetrics(ctx, c.Ops); m["parley_effects"]+m["parley_feed_lag_entries"] == 0 {
 				break

@@ -9,6 +9,7 @@ import (
 
 	"parley/bench/measure"
 	"parley/bench/reporting"
+	"parley/internal/backoff"
 )
 
 // baselineMinute is the minute with which the end of a run is compared. By then the caches are expected to be full.
@@ -84,7 +85,7 @@ func (c Chats) recordTrend(ctx context.Context, begin time.Time, acks, queries *
 	for end := every; end <= c.Duration; end += every {
 		s := Sample{Seconds: end.Seconds()}
 		for left := readings - 1; left >= 0; left-- {
-			if at := begin.Add(end - every*time.Duration(left)/readings); !measure.Pause(ctx, time.Until(at)) && time.Now().Before(at) {
+			if at := begin.Add(end - every*time.Duration(left)/readings); !backoff.Sleep(ctx, time.Until(at)) && time.Now().Before(at) {
 				return trend
 			}
 			s.RSS += float64(measure.ReadUsages(c.PIDs).Sum().RSS) / nodes / readings

@@ -13,6 +13,7 @@ import (
 
 	"parley/bench/measure"
 	"parley/client"
+	"parley/internal/backoff"
 )
 
 // WebhookReport has the figures of a webhook that gets every message.
@@ -86,7 +87,7 @@ func (c Chats) subscribe(ctx context.Context, name string) (finish func(*Report)
 		return errors.Join(err, server.Close())
 	}
 	finish = func(rep *Report) error {
-		for began, state := time.Now(), (struct{ Waiting int }{1}); state.Waiting > 0; measure.Pause(ctx, 200*time.Millisecond) {
+		for began, state := time.Now(), (struct{ Waiting int }{1}); state.Waiting > 0; backoff.Sleep(ctx, 200*time.Millisecond) {
 			if time.Since(began) > webhookDrainsWithin {
 				return fmt.Errorf("%d deliveries to the webhook still wait after %v", state.Waiting, webhookDrainsWithin)
 			}

@@ -13,6 +13,7 @@ import (
 
 	"parley/bench/measure"
 	"parley/bench/people"
+	"parley/internal/backoff"
 )
 
 // Side is one of the two people of a conversation.
@@ -155,7 +156,7 @@ func (c Pairs) talk(ctx, talking context.Context, p *pair, done func(acked, deli
 	due := time.Now().Add(rand.N(every + 1))
 	for n := 0; talking.Err() == nil; n, due = n+1, due.Add(every) {
 		early := time.Until(due) > 0
-		if early && !measure.Pause(talking, time.Until(due)) {
+		if early && !backoff.Sleep(talking, time.Until(due)) {
 			return
 		}
 		sent := time.Now()

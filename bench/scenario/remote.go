@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/people"
+	"parley/internal/backoff"
 )
 
 // A cluster counts as stopped after so many rounds of connections in a row have failed, one each second.
@@ -26,7 +26,7 @@ func WhileReachable(ctx context.Context, gateways []string, run func(context.Con
 	var watching sync.WaitGroup
 	watching.Go(func() {
 		for failed := 0; failed < failedDials; failed++ {
-			if !measure.Pause(running, time.Second) {
+			if !backoff.Sleep(running, time.Second) {
 				return
 			}
 			if slices.ContainsFunc(gateways, func(g string) bool { return accepts(running, g) }) {

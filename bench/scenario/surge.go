@@ -18,6 +18,7 @@ import (
 	"parley/bench/people"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // Surge is the scenario of running conversations during a rush of new customers. It measures for a quarter of Duration before the rush,
@@ -152,7 +153,7 @@ func (r *surgeRun) run(ctx context.Context) (*SurgeReport, error) {
 func (r *surgeRun) await(ctx context.Context, holds func() bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, r.People.Patience)
 	defer cancel()
-	for r.g.Counters.Faults().Err() == nil && measure.Pause(ctx, 20*time.Millisecond) {
+	for r.g.Counters.Faults().Err() == nil && backoff.Sleep(ctx, 20*time.Millisecond) {
 		r.mu.Lock()
 		held := holds()
 		r.mu.Unlock()
@@ -225,7 +226,7 @@ func (r *surgeRun) answered(m people.Message) {
 // reload opens a console in that second of the rush, and makes its first requests.
 func (r *surgeRun) reload(ctx context.Context, second int) {
 	due, gateways := r.rush.Add(time.Duration(second)*time.Second+time.Second/2), r.Gateways
-	measure.Pause(ctx, time.Until(due))
+	backoff.Sleep(ctx, time.Until(due))
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	hello := protocol.Hello{Role: "agent", Token: r.Token, Short: true}

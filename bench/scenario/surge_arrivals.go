@@ -10,6 +10,7 @@ import (
 	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/client"
+	"parley/internal/backoff"
 )
 
 // arrivals are the new customers of a rush. They come by a schedule, whatever the server does, and try again when they are told to.
@@ -64,7 +65,7 @@ func (a *arrivals) attempt(ctx context.Context, n newcomer) {
 		wait := max(fixture.LeastAgain, time.Duration(refusal.RetryAfterMS)*time.Millisecond)
 		if wait < time.Until(a.end) {
 			a.g.Go(func() {
-				if measure.Pause(ctx, wait) {
+				if backoff.Sleep(ctx, wait) {
 					a.attempt(ctx, n)
 				}
 			})

@@ -12,6 +12,7 @@ import (
 	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/client"
+	"parley/internal/backoff"
 )
 
 // CustomerKind says who the customers of a rush are. The zero value is Announced.
@@ -48,7 +49,7 @@ func (s Surge) newPopulation(ctx context.Context, f *fixture.Fixture, kind Custo
 			p.secrets[i] = client.NewSecret()
 			first := p.customer(i)
 			first.ends = true
-			for late := time.Now().Add(s.People.Patience); ctx.Err() == nil; measure.Pause(ctx, fixture.LeastAgain) {
+			for late := time.Now().Add(s.People.Patience); ctx.Err() == nil; backoff.Sleep(ctx, fixture.LeastAgain) {
 				_, err := first.start()
 				if !temporary(err) || time.Now().After(late) {
 					return err

@@ -4,6 +4,8 @@ package backoff
 
 import (
 	"context"
+	"net/http"
+	"strconv"
 	"time"
 )
 
@@ -28,4 +30,20 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 	case <-ctx.Done():
 		return false
 	}
+}
+
+// RetryAfter returns how long the header of that name asks to wait, in seconds or until a date (RFC 9110, 10.2.3).
+// It returns 0 without the header, and for a time that has passed.
+func RetryAfter(h http.Header, now time.Time) time.Duration {
+	value := h.Get("Retry-After")
+	if value == "" {
+		return 0
+	}
+	if seconds, err := strconv.ParseUint(value, 10, 32); err == nil {
+		return time.Duration(seconds) * time.Second
+	}
+	if at, err := http.ParseTime(value); err == nil {
+		return max(0, at.Sub(now))
+	}
+	return 0
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"parley/internal/backoff"
 	"parley/internal/outgoing"
 )
 
@@ -59,7 +60,7 @@ func refusal(resp *http.Response, now time.Time) *Error {
 		e.missesReasoning = missesReasoning.Match(body)
 		e.refusesSignature = refusesSignature.Match(body)
 	}
-	e.retryAfter = outgoing.RetryAfter(resp.Header, now)
+	e.retryAfter = backoff.RetryAfter(resp.Header, now)
 	e.temporary = e.Status >= 500 || e.Status == http.StatusTooManyRequests && !strings.Contains(string(body), "insufficient_quota")
 	return e
 }

@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"parley/internal/backoff"
 )
 
 // Signed is a POST of JSON that is signed as Standard Webhooks prescribes.
@@ -62,22 +64,7 @@ func (c *Client) Post(ctx context.Context, s Signed) (*Answer, error) {
 		return nil, err
 	}
 	defer resp.Body.Close()
-	a := &Answer{Status: resp.StatusCode, RetryAfter: RetryAfter(resp.Header, s.At)}
+	a := &Answer{Status: resp.StatusCode, RetryAfter: backoff.RetryAfter(resp.Header, s.At)}
 	a.Body, a.BodyErr = io.ReadAll(resp.Body)
 	return a, nil
-}
-
-// RetryAfter returns how long the header of that name asks to wait, or 0.
-func RetryAfter(h http.Header, now time.Time) time.Duration {
-	value := h.Get("Retry-After")
-	if value == "" {
-		return 0
-	}
-	if seconds, err := strconv.ParseUint(value, 10, 32); err == nil {
-		return time.Duration(seconds) * time.Second
-	}
-	if at, err := http.ParseTime(value); err == nil {
-		return max(0, at.Sub(now))
-	}
-	return 0
 }
