@@ -13,7 +13,7 @@ quick: ## formats, lints and tests what differs from the last commit, or make qu
 test: ## the everyday tests: Go, web, browser; sets itself up
 	tools/test.sh
 
-proofs: ## the long tests, in parts; goes on where it stopped on this commit, or make proofs PARTS="cluster chats"
+proofs: ## the long tests, in parts; runs those whose inputs have not passed, or make proofs PARTS="cluster chats"
 	tools/proofs.sh $(PARTS)
 
 race: ## the Go tests in small sizes under the race detector

@@ -1,6 +1,7 @@
 // Builds the programs once and runs *.e2e.mjs against them in a real Chromium. The last line counts the results.
 //
 // Usage: run.mjs [everyday | ci | proofs-1 | proofs-2 | proofs-3 | all] [part of a file's name]... [--name pattern of titles]
+// --list only prints the names of the files.
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -14,12 +15,19 @@ import { describeFailure } from './lib/failures.mjs';
 import { rounds } from './lib/levels.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
-const { positionals, values } = parseArgs({ allowPositionals: true, options: { name: { type: 'string' } } });
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: { name: { type: 'string' }, list: { type: 'boolean' } },
+});
 const sources = Object.fromEntries(
   readdirSync(here)
     .filter((name) => name.endsWith('.e2e.mjs'))
     .map((name) => [name, readFileSync(join(here, name), 'utf8')]),
 );
+if (values.list) {
+  for (const { names } of rounds(sources, positionals)) console.log(names.join('\n'));
+  process.exit(0);
+}
 const built = build();
 const batches = mkdtempSync(join(tmpdir(), 'parley-batches-'));
 
