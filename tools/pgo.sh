@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Records the CPU profile with which make build and make release optimise the program. It needs Linux and 11,000 open files.
+# The file is not named default.pgo: Go would use that for every build, and the tests would compile all packages twice.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 profiles=$(mktemp -d)
