@@ -32,7 +32,8 @@ tests_of() {
   local searches='actors/internal/loadtest|engine|cmd/parley/internal/centrefile|service'
   local simulated='integration/(bot|mail/intake|messaging|webhook|whatsapp)|service'
   case $1 in
-    packages) go_packages . "cluster|$with_processes|$neighbours|$searches|$api_tests" ;;
+    # internal/lint reads every file, so its result cannot be kept. make test runs all of it.
+    packages) go_packages . "cluster|$with_processes|$neighbours|$searches|$api_tests|internal/lint" ;;
     cluster) go_packages cluster ;;
     neighbours) go_packages "$neighbours" ;;
     api) go_packages "$api_tests" ;;

@@ -28,6 +28,7 @@ while read -r file; do
   folder=$(dirname "${file%%/testdata/*}/.")
   until [ "$folder" = . ] || compgen -G "$folder/*.go" >/dev/null; do folder=$(dirname "$folder"); done
   [[ $folder == . || $folder == tools/* ]] || folders+=("./$folder")
+  case $folder in gateway | node/app | node/nodetest | service/channels) folders+=("./$api_tests") ;; esac # their tests are there
 done <<<"$changed"
 
 # The tests of internal/lint check every file of the repository.

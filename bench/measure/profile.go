@@ -15,9 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"parley/internal/backoff"
-
 	"github.com/google/pprof/profile"
+
+	"parley/internal/backoff"
 )
 
 // Profiles saves profiles of a server while it is measured. Its methods do nothing if it is nil.

@@ -22,11 +22,8 @@ type Assistants struct {
 // Start lets the assistants work. Effects can be executed before a node has its service, and wait until then.
 func (a *Assistants) Start(svc *assistant.Service) { a.svc.Store(svc) }
 
-// service returns the service. Errors: ErrFailed if a is nil, actors.ErrBusy before Start.
+// service returns the service. Errors: actors.ErrBusy before Start.
 func (a *Assistants) service() (*assistant.Service, error) {
-	if a == nil {
-		return nil, ErrFailed
-	}
 	svc := a.svc.Load()
 	if svc == nil {
 		return nil, actors.ErrBusy

@@ -32,7 +32,7 @@ var ErrFailed = entity.Refuse("bot_failed", "the bot has not accepted an event")
 // Bots executes the effects of conversations on bots.
 type Bots struct {
 	Hooks *webhook.Sender
-	// Assistants runs the bots without a URL. nil: such bots fail.
+	// Assistants runs the bots without a URL.
 	Assistants *Assistants
 }
 

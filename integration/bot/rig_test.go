@@ -160,7 +160,7 @@ func (r *rig) expect(want ...string) []request {
 
 func done[T any](r *rig, who, cmd string, body any) T {
 	r.t.Helper()
-	return nodetest.Decode[T](r.t, r.Post(who, cmd, body))
+	return nodetest.Done[T](r.Rig, who, cmd, body)
 }
 
 func (r *rig) refused(who, cmd string, body any, code string) {

@@ -102,7 +102,7 @@ func (r *rig) connect(provider, secret string) *centre.Mailbox {
 func (r *rig) receive() {
 	quiet := slog.New(slog.DiscardHandler)
 	registry := prometheus.NewRegistry()
-	in := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: r.node, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Integrations,
+	in := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: r.node, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Channels,
 		Now: time.Now, Logger: quiet, Registerer: registry})
 	stop := mail.Run(fetch.New(fetch.Options{
 		Backend: r.node, Leads: func(id.ID) bool { return true }, Take: in.Take, TLS: r.server.TLS, OAuth: r.sender.OAuth, Now: time.Now, Logger: quiet,

@@ -128,7 +128,7 @@ func summary(all []request) (lines []string) {
 // done runs a command as an administrator.
 func done[T any](r *rig, cmd string, body any) T {
 	r.t.Helper()
-	return nodetest.Decode[T](r.t, r.Post(r.admin, cmd, body))
+	return nodetest.Done[T](r.Rig, r.admin, cmd, body)
 }
 
 func (r *rig) subscribe(events ...string) protocol.Credentials {

@@ -136,11 +136,11 @@ func (a *App) startNotifier() *accounts.Push {
 
 // Close waits for the sessions to end until the context is done, and stops. The backend stops after it.
 func (a *App) Close(ctx context.Context) {
-	a.endWaits()
+	a.endWaits() // readers of events would keep their sessions open
 	if a.notifier != nil {
 		a.notifier.Close()
 	}
-	a.Gateway.Close(ctx)
+	a.Gateway.Close(ctx) // before all that its sessions use
 	a.Meaning.Close()
 	a.FlushUses()
 	a.Settings.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"testing"
 
+	"parley/internal/testport"
 	"parley/node/config"
 )
 
@@ -44,12 +45,10 @@ func TestListenBothLeavesNothingOpen(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := strconv.Atoi(testport.Reserve(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	port := free.Addr().(*net.TCPAddr).Port
-	free.Close()
 	if _, _, err := Both("127.0.0.1", port, "127.0.0.1", taken.Addr().(*net.TCPAddr).Port, false, false); err == nil {
 		t.Fatal("the operations port was taken twice")
 	}

@@ -61,11 +61,21 @@ func (r *Rig) REST(ctx context.Context, token, command string, body, ok any) err
 func (r *Rig) AdminKey(name string) string {
 	r.t.Helper()
 	adam := "Bearer " + r.Token(gatewaytest.Adam, 0, time.Hour)
-	w := r.Post(adam, "create_api_key", protocol.CreateAPIKey{Name: name, Role: "administrator"})
-	return Decode[protocol.CreateAPIKeyOK](r.t, w).Token
+	key := protocol.CreateAPIKey{Name: name, Role: "administrator"}
+	return Done[protocol.CreateAPIKeyOK](r, adam, "create_api_key", key).Token
 }
 
-// Decode returns the result of a request that has to succeed.
+// Done sends a command over REST that has to succeed, and returns its result.
+func Done[T any](r *Rig, authorization, command string, body any) T {
+	r.t.Helper()
+	w := r.Post(authorization, command, body)
+	if w.Code != http.StatusOK {
+		r.t.Fatalf("%s: %d %s", command, w.Code, w.Body)
+	}
+	return Decode[T](r.t, w)
+}
+
+// Decode returns the result of any request that has to succeed.
 func Decode[T any](t testing.TB, w *httptest.ResponseRecorder) (ok T) {
 	t.Helper()
 	if w.Code >= http.StatusMultipleChoices || json.Unmarshal(w.Body.Bytes(), &ok) != nil {

@@ -15,6 +15,7 @@ import (
 
 	"parley/cluster/link/keys"
 	"parley/cluster/member"
+	"parley/internal/testport"
 	"parley/node/config"
 	"parley/node/keystore"
 )
@@ -92,13 +93,12 @@ func newCluster(t *testing.T, dir string, names ...string) (authority *keys.Auth
 // listenWith handles each connection to the returned address with a function and keeps it open until the end of the test.
 func listenWith(t *testing.T, handle func(net.Conn)) string {
 	t.Helper()
+	if handle == nil {
+		return "127.0.0.1:" + testport.Reserve(t)
+	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
-	}
-	if handle == nil {
-		_ = l.Close()
-		return l.Addr().String()
 	}
 	done := make(chan struct{})
 	var all []net.Conn

@@ -18,7 +18,7 @@ import (
 type Options struct {
 	// Outgoing sends requests to integrations.
 	Outgoing *outgoing.Client
-	// Hooks sends signed requests; nil: there are none.
+	// Hooks sends signed requests.
 	Hooks Hooks
 	// NextChange returns a channel that is closed when the log on this node gets further events; nil: readers that wait only poll.
 	NextChange func() <-chan struct{}

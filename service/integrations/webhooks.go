@@ -78,7 +78,7 @@ func (svc *Service) listWebhooks(ctx context.Context, x *service.Exec, _ *protoc
 // deliveries returns the state of the requests to each integration. It may block.
 func (svc *Service) deliveries(ctx context.Context, of []*centre.Integration) []protocol.Deliveries {
 	all, ids := make([]protocol.Deliveries, len(of)), make([]id.ID, len(of))
-	if svc.Hooks == nil || len(of) == 0 {
+	if len(of) == 0 {
 		return all
 	}
 	for n, i := range of {
@@ -98,7 +98,7 @@ func (svc *Service) testWebhook(ctx context.Context, x *service.Exec, b *protoco
 	switch {
 	case err != nil:
 		return nil, err
-	case i.Url == "" || svc.Hooks == nil:
+	case i.Url == "":
 		return nil, service.Invalid("id").Say("It has no URL to which a test could be sent.")
 	}
 	return new(svc.Hooks.Test(ctx, i, x.Backend.Derive("test", []byte(x.Now().String())))), nil
@@ -109,8 +109,8 @@ const maxAttempts = 100
 
 func (svc *Service) listAttempts(ctx context.Context, x *service.Exec, b *protocol.OfIntegration) (*protocol.AttemptsOK, *protocol.Error) {
 	i, err := FindIntegration(x.Env, b.ID)
-	if err != nil || svc.Hooks == nil {
-		return &protocol.AttemptsOK{Attempts: []protocol.Attempt{}}, err
+	if err != nil {
+		return nil, err
 	}
 	return &svc.Hooks.Attempts(ctx, []id.ID{i.Ref().ID}, maxAttempts)[0], nil
 }

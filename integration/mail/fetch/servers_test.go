@@ -119,7 +119,7 @@ func TestNothingIsLostOrTakenTwice(t *testing.T) {
 	const messages = 120
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	configure(n, s.address)
-	i := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Integrations,
+	i := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Channels,
 		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	readers := []*reader{read(t, n, i.Take, true), read(t, n, i.Take, false)}
 	until(t, "the mailbox is not read", readers[0].begun)
