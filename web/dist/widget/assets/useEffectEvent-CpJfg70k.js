@@ -1,1 +1,0 @@
-import{J as e}from"./index-CtRXQBc0.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
