@@ -15,13 +15,18 @@ import (
 func TestAnAgentsReplyOvertakesABulkReply(t *testing.T) {
 	testlevel.Slow(t)
 	const bulk = 1000
+	// If an e-mail took no time, one connection could use up a minute's quota before the scheduler runs another.
+	refusing := &provider{
+		script: perMinute("MAIL", "450 4.7.1 Error: too much mail"),
+		accept: func() time.Duration { return 20 * time.Millisecond },
+	}
 	for _, tt := range []struct {
 		name       string
 		p          *provider
 		reply, all time.Duration // at most, from the request
 	}{
 		{"the server delays", &provider{accept: oneEvery(2 * time.Second)}, 12 * time.Second, 33*time.Minute + 30*time.Second},
-		{"the server refuses", &provider{script: perMinute("MAIL", "450 4.7.1 Error: too much mail")}, time.Minute + maxBriefPause, 37 * time.Minute},
+		{"the server refuses", refusing, time.Minute + maxBriefPause, 37 * time.Minute},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			inRig(t, tt.p, func(t *testing.T, r *rig) {
