@@ -253,7 +253,7 @@ func TestNoChangeIsSentWithoutItsPressAndNoUnknownResultIsLost(t *testing.T) {
 		}
 		press := func(t *rapid.T, button *conv.Choice) {
 			for call, yes := range m.offered {
-				m.pressed[call] = m.pressed[call] || yes == button
+				m.pressed[call] = m.pressed[call] || yes.Value == button.Value
 			}
 			m.attempt(t, customer, pressChoice(button))
 		}
