@@ -92,7 +92,7 @@ func (d *draft) snoozeOver() {
 // Errors: ErrEnded when closed, ErrNotMember, entity.ErrInvalid, entity.ErrClusterVersion.
 func (d *draft) setPriority(who *centre.Agent, c *conv.SetPriority) error {
 	switch {
-	case d.env.ClusterVersion < 3:
+	case d.env.ClusterVersion < prioritySetSince:
 		return entity.ErrClusterVersion
 	case c.Priority < 0 || c.Priority > maxPriority:
 		return entity.ErrInvalid
