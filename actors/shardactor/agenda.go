@@ -66,12 +66,12 @@ func (s *shardActor) setTimer() {
 	if len(a.heap) == 0 {
 		return
 	}
-	first := a.heap[0].at
-	if !a.due.IsZero() && !first.Before(a.due) {
+	first, now := a.heap[0].at, s.lease.host.Now()
+	if !a.due.IsZero() && !first.Before(a.due) && !a.firesLate(now) {
 		return
 	}
 	a.due = first
-	a.set, a.wait = time.Now(), max(0, first.Sub(s.lease.host.Now()))
+	a.set, a.wait = time.Now(), max(0, first.Sub(now))
 	switch l := s.lease; {
 	case a.wait == 0:
 		// In a synctest bubble, Go 1.26 runs a timer that is due at once on the caller's thread, with a context of the race detector
@@ -82,6 +82,12 @@ func (s *shardActor) setTimer() {
 	default:
 		a.timer.Reset(a.wait)
 	}
+}
+
+// firesLate reports whether the clock was set forward since the timer was set. The timer does not notice that.
+func (a *agenda) firesLate(now time.Time) bool {
+	remaining := a.wait - time.Since(a.set)
+	return remaining > 0 && remaining > a.due.Sub(now)+time.Second
 }
 
 // runDue handles the entries whose time has come.

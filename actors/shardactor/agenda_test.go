@@ -45,3 +45,18 @@ func TestClockSetBackDuringARun(t *testing.T) {
 		t.Error("the later entry waits for the day by which the clock was set back")
 	}
 }
+
+// The clock is set forward, as after a machine was suspended, while the timer waits for an entry in an hour. Later
+// entries must not wait for that timer.
+func TestClockSetForward(t *testing.T) {
+	l, now := newTestShard(), time.Now()
+	l.host.Now = func() time.Time { return now }
+	s := newShardActor(l, mailbox.New(nil, 16))
+	defer s.agenda.end()
+	s.after(time.Hour, func(*shardActor) {})
+	now = now.Add(50 * time.Minute)
+	s.after(20*time.Minute, func(*shardActor) {})
+	if s.agenda.wait != 10*time.Minute {
+		t.Errorf("the timer waits %v for an entry that is due in 10 minutes", s.agenda.wait)
+	}
+}
