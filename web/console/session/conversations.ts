@@ -57,12 +57,15 @@ export class Conversations {
     this.changed(conv);
   }
 
-  /** Fetches a row that no push has brought, or removes one that does not exist any more. Errors: Refusal. */
-  async view(conv: string): Promise<Row | undefined> {
+  /**
+   * Fetches a row that no push has brought, or removes one that does not exist any more. With `call` it tries again
+   * while the server is busy, as it is when a page asks for many rows at once. Errors: Refusal.
+   */
+  async view(conv: string, send: 'request' | 'call' = 'request'): Promise<Row | undefined> {
     if (this.#asking.has(conv)) return undefined;
     this.#asking.add(conv);
     try {
-      const { row } = await this.#connection.request('view', { conv });
+      const { row } = await this.#connection[send]('view', { conv });
       this.row(row);
       return this.#row(conv);
     } catch (error) {
@@ -161,7 +164,7 @@ export class Conversations {
 
   /** Fetches the rows that disagree with the agent's new state, after the pushes have had a moment to arrive. */
   reconcile(me: Me, before: Me | null): void {
-    const fetchRow = (conv: string) => void this.view(conv).catch(() => {});
+    const fetchRow = (conv: string) => void this.view(conv, 'call').catch(() => {});
     for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...(me.done ?? [])]) {
       if (!this.#row(conv)) setTimeout(() => this.#row(conv) || fetchRow(conv), 250);
     }

@@ -49,6 +49,17 @@ test('a done conversation that was erased counts as answered', async () => {
   expect(live.store.state.notFound.has('cnv_1')).toBe(true);
 });
 
+test('the row of a done conversation is asked for again if the server is busy', async () => {
+  const peer = await world.connect();
+  peer.say({ ev: 'me', body: { presence: 'accepting', offers: [], work: [], done: [{ conv: 'cnv_1', at: 1 }] } });
+  await vi.waitFor(() => expect(peer.of('view')).toHaveLength(1), 5_000);
+  peer.refuse(peer.of('view')[0]!, 'busy');
+  await settle();
+  await world.pass(2_000);
+  await answer('view', { row: row(1, { status: 'resolved' }) });
+  expect([peer.of('view').length, live.store.state.rows.has('cnv_1')]).toEqual([2, true]);
+});
+
 test('a refused reply is shown when its conversation is gone and no longer open', async () => {
   const peer = await world.connect();
   live.outbox.post('cnv_1', { text: 'Refunded.' });

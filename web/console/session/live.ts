@@ -158,7 +158,7 @@ export class Live {
       store,
       subscriptions: this.subscriptions,
       ask: (cmd, body) => connection.call(cmd, body),
-      view: (conv) => this.view(conv),
+      view: (conv) => this.conversations.view(conv, 'call'),
     });
     this.subjects = new Subjects((conv, before) => connection.request('history', { conv, before }));
 
