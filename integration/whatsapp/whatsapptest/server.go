@@ -1,5 +1,6 @@
-// Package whatsapptest imitates Meta's side of the WhatsApp Cloud API for tests. It follows Meta's OpenAPI description of version 23.0,
-// and later additions such as user ids. It shares no code with package cloudapi, so that one checks the other.
+// Package whatsapptest imitates Meta's side of the WhatsApp Cloud API for tests. It follows Meta's
+// OpenAPI description of version 23.0, the samples of the library pywa (25.0), and later additions
+// such as user ids. It shares no code with package cloudapi, so that one checks the other.
 package whatsapptest
 
 import (
