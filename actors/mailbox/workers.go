@@ -2,7 +2,8 @@ package mailbox
 
 import "sync"
 
-// Workers run functions that block, such as reads from disk. Actors must not block: eight slow reads would stop a whole node.
+// Workers run functions that block, such as reads from disk, on a fixed number of goroutines.
+// An actor that ran them itself would handle no message meanwhile.
 type Workers struct {
 	mu struct {
 		sync.Mutex

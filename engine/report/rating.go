@@ -8,6 +8,7 @@ import (
 
 // RatingResponse has one measurement for each conversation, at the time of its first request.
 // The rating replaces that measurement, so no period has more answers than requests.
+// The widget's form is also counted for the time before the upgrade that brought this metric.
 var RatingResponse = &Metric{Name: "rating_response", Unit: Share,
 	counts: Kind_RATING_ASKED, good: answered, of: []Kind{Kind_RATING_ASKED}, noTarget: true,
 	Means: "conversations that were rated, as a share of those whose customer was asked. " +

@@ -5,7 +5,7 @@ import "parley/engine/id"
 // recorded is the maximum number of excluded agents in a record.
 const recorded = 20
 
-// record describes why the conversation and the agent were paired (docs/internals/rules.md 3.2, rule 8).
+// record describes why the conversation and the agent were paired (docs/internals/rules.md 3.2, rule 5).
 func (p *Pool) record(it *waitingConversation, who ranked) *Record {
 	n, all, now := it.line, it.line.kind(), p.now
 	r := &Record{
