@@ -188,8 +188,8 @@ func weigh(t *testing.T, role string, n int) (heap, stacks int64) {
 	return (moreHeap - heap) / int64(n), (moreStacks - stacks) / int64(n)
 }
 
-// BenchmarkASignOfLife measures a ping of client and server on a real socket: go test -run '^$' -bench SignOfLife ./gateway. A
-// page that only listens sends one every 15 s.
+// BenchmarkASignOfLife measures a ping of client and server on a real socket. A page that only
+// listens sends one every 15 s. Run it with -bench SignOfLife -cpu 1.
 func BenchmarkASignOfLife(b *testing.B) {
 	r := newRig(b, func(o *app.Options) {
 	})
