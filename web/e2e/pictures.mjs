@@ -53,7 +53,7 @@ async function readmePictures() {
     await anna.say('Great, just in time for the weekend. Thank you!');
     await marta.line('just in time').waitFor();
     await anna.line('just in time').waitFor();
-    await marta.page.waitForTimeout(2_000); // the numbers of the queues come once a second
+    await marta.page.getByTitle('Support, 0 waiting').waitFor();
     await marta.page.screenshot({ path: join(out, 'console.png') });
     await anna.page.screenshot({ path: join(out, 'chat.png') });
   } finally {
