@@ -91,6 +91,20 @@ export const GUIDE_PICTURES = {
   queue: ({ open, queue }) => open(queue, 'Business hours'),
   inbox: ({ open, inbox }) => open(`${inbox}/look`, 'Brand colour'),
   agents: ({ open }) => open('/settings/agents', 'Marta Kowalczyk'),
+  async role({ open }) {
+    const page = await open('/settings/roles', 'Restricted agent');
+    await page.setViewportSize(TALL);
+    await page.getByRole('button', { name: 'Restricted agent' }).click();
+    await page.getByRole('heading', { name: 'Permissions' }).waitFor();
+    return page;
+  },
+  async 'customer-export'({ open }) {
+    const page = await open('/contacts', 'Anna Vogel');
+    await page.getByRole('link', { name: 'Anna Vogel' }).first().click();
+    await page.getByRole('button', { name: 'Export data' }).click();
+    await page.getByRole('button', { name: 'Save file' }).waitFor();
+    return page;
+  },
   async email({ open, inbox }) {
     const page = await open(`${inbox}/mail`, 'Sending e-mail');
     await unfold(page, 'Sending e-mail');
