@@ -142,7 +142,8 @@ func (w *world) shut() {
 	}
 }
 
-// expected are the kinds of faults, and of what they lead to, that must have happened in a series of 200 rounds.
+// expected are the kinds of faults, and of what they lead to, that must have happened in a
+// series of at least 100 rounds.
 var expected = []string{"message lost", "message doubled", "late message", "message into a cut", "one-way cut", "node cut off", "freeze",
 	"crash keeps 0 %", "crash keeps 30 %", "crash keeps 70 %", "crash inside a step", "crash after a vote", "power loss of all nodes",
 	"connection-loss hint", "hand-over", "election storm", "members moved", "snapshot delivered", "snapshot cut short", "snapshot changed on its way",
