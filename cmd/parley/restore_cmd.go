@@ -30,7 +30,7 @@ type restoreCmd struct {
 	Name     *string `help:"Name of the new node; the host name when not given."`
 	Keys     *string `help:"Folder of keys for the new cluster, made with parley cluster init-keys. Default: create them in the data folder." placeholder:"DIR"`
 	Erasures *string `help:"List of erasures to repeat; \"\" for none. Default: erasures.ndjson beside the backup." placeholder:"FILE"`
-	Resume   bool    `help:"Do not pause e-mail and Web Push: the node sends what was waiting in the backup as soon as it starts. Only for a centre that replaces the original."`
+	Resume   bool    `help:"Do not pause e-mail, Web Push, integrations and automatic backups: the node sends what was waiting in the backup as soon as it starts. Only for a centre that replaces the original."`
 	JSON     bool    `name:"json" help:"Print one JSON object."`
 }
 
@@ -45,7 +45,7 @@ type restoreOutput struct {
 	Erasures int       `json:"erasures"`                    // that the node repeats before it serves
 	List     string    `json:"erasures_file"`               // from which they are; empty: there is none, and erased data comes back
 	Store    string    `json:"attachments_store,omitempty"` // empty: the attachments are in the data folder
-	Paused   bool      `json:"paused"`                      // the node starts with e-mail and Web Push paused
+	Paused   bool      `json:"paused"`                      // the node starts paused (see restore --resume)
 
 	Backup   string    `json:"backup"`             // with which the restore began
 	Segments int       `json:"segments,omitempty"` // of the log that were replayed
