@@ -1,6 +1,7 @@
 package integrations_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -108,12 +109,12 @@ func (r *streamReader) all(conv string) (lines []string) {
 		}
 		for _, e := range page.Events {
 			if conv == "" || e.Data.Conv == conv {
-				if lines = append(lines, e.Type); e.Data.Text != "" {
-					lines[len(lines)-1] = e.Data.Text
-				}
+				lines = append(lines, cmp.Or(e.Data.Text, e.Type))
 			}
 		}
-		if r.body.After, r.raw = page.Cursor, r.raw+string(a.Body); !page.More {
+		r.body.After = page.Cursor
+		r.raw += string(a.Body)
+		if !page.More {
 			return lines
 		}
 	}
@@ -234,11 +235,13 @@ func TestTheStreamWaitsForEvents(t *testing.T) {
 			t.Errorf("with a message, after %v: %s", took, a.Body)
 		}
 		r.body.After = page.Cursor
-		if a, _ = wait(func() { Do[protocol.Empty](admin, "revoke_api_key", protocol.OfAPIKey{ID: r.key.ID}) }); a.Code() != protocol.NotSignedIn {
+		a, _ = wait(func() { Do[protocol.Empty](admin, "revoke_api_key", protocol.OfAPIKey{ID: r.key.ID}) })
+		if a.Code() != protocol.NotSignedIn {
 			t.Errorf("with a revoked key: %s", a.Body)
 		}
 		r.key = newStreamReader(h, admin).key
-		if a, took = wait(func() { h.App.Close() }); a.Error != nil || took > 3*time.Second {
+		a, took = wait(func() { h.App.Close() })
+		if a.Error != nil || took > 3*time.Second {
 			t.Errorf("at the end of the services, after %v: %s", took, a.Body)
 		}
 	})
