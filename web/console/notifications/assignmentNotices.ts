@@ -17,7 +17,8 @@ import type { Notifier } from './notifier';
 /** An invitation that ended longer ago than this is not announced. */
 const RECENT_MS = 60_000;
 
-interface Deps {
+/** What the notices about assignments and mentions depend on. */
+export interface NoticeDeps {
   /** The id of the agent. */
   self: string;
   store: Store;
@@ -33,10 +34,10 @@ interface Deps {
  * stays because an invitation has failed.
  */
 export class AssignmentNotices {
-  readonly #deps: Deps;
+  readonly #deps: NoticeDeps;
   readonly #tracker: AssignmentTracker;
 
-  constructor(deps: Deps) {
+  constructor(deps: NoticeDeps) {
     this.#deps = deps;
     this.#tracker = new AssignmentTracker(deps.self);
   }

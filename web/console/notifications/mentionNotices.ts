@@ -1,31 +1,16 @@
-import type { Connection } from '@parley/client';
 import { mentionPath, toldOf } from '../conversation/mentions';
 import { conversationLabel } from '../conversation/rows';
 import { t } from '../i18n';
-import type { Conversations } from '../session/conversations';
 import type { Me, Mention } from '../session/me';
-import type { Navigate } from '../session/navigation';
-import type { ShowToast, Store } from '../session/store';
-import type { Notifier } from './notifier';
-
-interface Deps {
-  /** The id of the agent. */
-  self: string;
-  store: Store;
-  connection: Connection;
-  conversations: Conversations;
-  notifier: Notifier;
-  toast: ShowToast;
-  go: Navigate;
-}
+import type { NoticeDeps } from './assignmentNotices';
 
 /** MentionNotices announces new mentions of the agent and notices of the server, and marks them as read. */
 export class MentionNotices {
-  readonly #deps: Deps;
+  readonly #deps: NoticeDeps;
   /** The mentions for which `read_mention` was sent, as "conv seq". */
   readonly #marked = new Set<string>();
 
-  constructor(deps: Deps) {
+  constructor(deps: NoticeDeps) {
     this.#deps = deps;
   }
 
