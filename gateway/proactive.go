@@ -56,7 +56,8 @@ func (g *Gateway) proactiveVisit(w http.ResponseWriter, r *http.Request) {
 	all, query := []proactiveMessage{}, r.URL.Query()
 	if b := g.inboxOf(r); b != nil && g.shownOn(r, r.Header.Get("Origin")) {
 		for _, m := range g.services.Settings.ProactiveMessages(b, query.Get("page"), query.Get("language")) {
-			all = append(all, proactiveMessage{id.Format(id.Rule, m.Rule.ID), m.Text, authorName(g.services.Backend.Config(), b, m.Author), m.Rule.AfterMs})
+			author := authorName(g.services.Backend.Config(), b, m.Author)
+			all = append(all, proactiveMessage{id.Format(id.Rule, m.Rule.ID), m.Text, author, m.Rule.AfterMs})
 		}
 	}
 	writeScript(w, "export default %s\n", all)

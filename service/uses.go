@@ -63,7 +63,8 @@ func (e *Env) FlushUses() {
 	u.counts, u.timer = nil, nil
 	u.Unlock()
 	for home, of := range counts {
-		e.Backend.Ask(actors.Ask{Target: home, By: event.System, Done: func(actors.Answer) {}, Body: counting(home, of)})
+		body := counting(home, of)
+		e.Backend.Ask(actors.Ask{Target: home, By: event.System, Done: func(actors.Answer) {}, Body: body})
 	}
 }
 

@@ -71,7 +71,8 @@ func (p *Profiles) Start(ctx context.Context, d time.Duration) {
 	}
 	go func() {
 		var err error
-		for left := time.Duration(seconds) * time.Second; left > 0 && err == nil && backoff.Sleep(ctx, min(left, scrapeEvery)/2); left -= scrapeEvery {
+		left := time.Duration(seconds) * time.Second
+		for ; left > 0 && err == nil && backoff.Sleep(ctx, min(left, scrapeEvery)/2); left -= scrapeEvery {
 			_, err = ReadMetrics(ctx, p.Ops)
 			backoff.Sleep(ctx, min(left, scrapeEvery)/2)
 		}

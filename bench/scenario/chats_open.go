@@ -32,7 +32,8 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 	}
 	rep.PerOpen, err = measure.MemoryOfEach(ctx, c.Ops, c.Open, func() error {
 		err := Enqueue(ctx, c.Gateways, stage.Inbox, c.Open, c.Progress)
-		for late := time.Now().Add(time.Minute); err == nil && time.Now().Before(late); backoff.Sleep(ctx, 200*time.Millisecond) {
+		late := time.Now().Add(time.Minute)
+		for ; err == nil && time.Now().Before(late); backoff.Sleep(ctx, 200*time.Millisecond) {
 			var m map[string]float64
 			if m, err = measure.ReadMetrics(ctx, c.Ops); m["parley_effects"]+m["parley_feed_lag_entries"] == 0 {
 				break

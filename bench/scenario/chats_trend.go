@@ -85,7 +85,8 @@ func (c Chats) recordTrend(ctx context.Context, begin time.Time, acks, queries *
 	for end := every; end <= c.Duration; end += every {
 		s := Sample{Seconds: end.Seconds()}
 		for left := readings - 1; left >= 0; left-- {
-			if at := begin.Add(end - every*time.Duration(left)/readings); !backoff.Sleep(ctx, time.Until(at)) && time.Now().Before(at) {
+			at := begin.Add(end - every*time.Duration(left)/readings)
+			if !backoff.Sleep(ctx, time.Until(at)) && time.Now().Before(at) {
 				return trend
 			}
 			s.RSS += float64(measure.ReadUsages(c.PIDs).Sum().RSS) / nodes / readings

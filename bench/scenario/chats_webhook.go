@@ -87,7 +87,8 @@ func (c Chats) subscribe(ctx context.Context, name string) (finish func(*Report)
 		return errors.Join(err, server.Close())
 	}
 	finish = func(rep *Report) error {
-		for began, state := time.Now(), (struct{ Waiting int }{1}); state.Waiting > 0; backoff.Sleep(ctx, 200*time.Millisecond) {
+		state := struct{ Waiting int }{1}
+		for began := time.Now(); state.Waiting > 0; backoff.Sleep(ctx, 200*time.Millisecond) {
 			if time.Since(began) > webhookDrainsWithin {
 				return fmt.Errorf("%d deliveries to the webhook still wait after %v", state.Waiting, webhookDrainsWithin)
 			}

@@ -176,7 +176,10 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "mail_messages", Type: Number, Since: 3, Min: 1, Max: 50, Default: 10,
 		Section: "mail", Label: "Messages per e-mail", Doc: "The most unread replies in one e-mail. The rest follow in the next.", TakesEffect: nextMail},
 	{Name: "mail_text", Type: Text, Since: 3, Max: 5_000, Valid: hasMessages, None: "built-in text",
-		Section: "mail", Label: "E-mail template", Hint: "Parts in braces are filled in. Without a template, tickets get only reply and signature.", Doc: "Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.", TakesEffect: nextMail},
+		Section: "mail", Label: "E-mail template", TakesEffect: nextMail,
+		Hint: "Parts in braces are filled in. Without a template, tickets get only reply and signature.",
+		Doc: "Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: " +
+			"{hello}, {intro}, {messages}, {link}, {answer}, {signature}."},
 	{Name: "mail_signature", Type: Text, Since: 3, Max: 2_000, Valid: notBlank, None: "none",
 		Section: "mail", Label: "E-mail signature", Doc: "Added below every e-mail, such as your company’s name and address.", TakesEffect: nextMail},
 	{Name: "mail_page", Type: Text, Since: 3, Max: maxLink, Valid: link, None: "the page where the conversation began",

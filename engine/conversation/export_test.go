@@ -96,7 +96,8 @@ func Broken(s *State) string {
 		return "parked and routed, or a snooze left over"
 	case c.queuedN > c.n || (c.route == 1 || c.route == 2) != (c.queuedN != 0):
 		return "attempts"
-	case c.status == 8 && (c.nextDeadline().at != c.mail.due && c.nextDeadline().at != c.ratingDeadline() && c.nextDeadline().at != c.eraseDeadline() || len(c.sessions) > 0):
+	case c.status == 8 && (c.nextDeadline().at != c.mail.due && c.nextDeadline().at != c.ratingDeadline() &&
+		c.nextDeadline().at != c.eraseDeadline() || len(c.sessions) > 0):
 		return "closed with a deadline or a session"
 	case len(c.notHeld) > maxNotHeld || len(c.sessions) > maxSessions || len(s.marks) > maxMarks:
 		return "a bound"

@@ -328,7 +328,8 @@ func TestTranslation(t *testing.T) {
 		if !strings.Contains(r.history(r.ana, c), `"original_text":"Here."`) || strings.Contains(r.history(r.customer, c), "Here.") {
 			t.Errorf("the team reads %s", r.history(r.ana, c))
 		}
-		if w := r.Post(r.ana, "translate", protocol.Translate{Conv: c, Seq: 2, Language: "en"}); w.Code != http.StatusBadGateway || strings.Contains(w.Body.String(), "PRIVATE") {
+		w := r.Post(r.ana, "translate", protocol.Translate{Conv: c, Seq: 2, Language: "en"})
+		if w.Code != http.StatusBadGateway || strings.Contains(w.Body.String(), "PRIVATE") {
 			t.Errorf("a model that fails: %d %s", w.Code, w.Body)
 		}
 		r.refused(r.customer, "send", protocol.Send{Conv: c, Text: "a", OriginalText: "b"}, "invalid")
@@ -352,7 +353,8 @@ func TestSettingUpAnAssistant(t *testing.T) {
 		if got, key := try(ot.Say("Soon [1].")); got.Outcome != "answer" || got.Text != "Soon."+r.link || !got.Sources[0].Used || got.Tokens != ot.Tokens || key != "Bearer sk-secret" {
 			t.Errorf("got %+v with %q", got, key)
 		}
-		if listed := r.Post(r.admin, "bots", nil).Body.String(); strings.Contains(listed, "sk-secret") || !r.settings().Model.HasKey {
+		listed := r.Post(r.admin, "bots", nil).Body.String()
+		if strings.Contains(listed, "sk-secret") || !r.settings().Model.HasKey {
 			t.Errorf("the list is %s", listed)
 		}
 		r.put(func(b *protocol.Bot) { b.Model.URL = "http://elsewhere.test/v1" })

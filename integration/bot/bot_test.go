@@ -84,7 +84,9 @@ func TestWhatABotsTokenAllows(t *testing.T) {
 		done[any](r, r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
 
 		self, _ := id.Parse(id.Bot, r.bot.ID)
-		if _, err := r.App.Integrations.AsBot(r.t.Context(), self, "send", id.ID{1: 1}, &protocol.Send{Conv: conv, Text: "From within"}); err != nil || r.row(conv).Last.From != "bot" {
+		send := &protocol.Send{Conv: conv, Text: "From within"}
+		_, err := r.App.Integrations.AsBot(r.t.Context(), self, "send", id.ID{1: 1}, send)
+		if err != nil || r.row(conv).Last.From != "bot" {
 			t.Errorf("%v, %+v", err, r.row(conv).Last)
 		}
 		if _, err := r.App.Integrations.AsBot(r.t.Context(), self, "list", id.ID{}, &protocol.List{}); err == nil {

@@ -261,7 +261,8 @@ func TestAKeyCannotOfferParleysOwnButtons(t *testing.T) {
 		c := r.ask(1, "Cancel 7", ot.Call("cancel", order7))
 		for _, value := range []string{r.messages(r.customer, c)[1].Choices[0].Value, "parley:rate:" + c + ":good"} {
 			offer := protocol.Send{Conv: c, Text: "Newsletter?", Choices: []protocol.Choice{{Label: "No thanks", Value: value}}}
-			if w := r.Post(r.admin, "send", offer); w.Code != http.StatusUnprocessableEntity || !strings.Contains(w.Body.String(), "reserved") {
+			w := r.Post(r.admin, "send", offer)
+			if w.Code != http.StatusUnprocessableEntity || !strings.Contains(w.Body.String(), "reserved") {
 				t.Errorf("%s: %d %s", value, w.Code, w.Body)
 			}
 		}

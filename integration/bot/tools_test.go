@@ -527,7 +527,8 @@ func TestSettingsOfTools(t *testing.T) {
 		} {
 			b := r.settings()
 			change(&(*b.Tools)[1])
-			if w := r.Post(r.admin, "put_bot", b); w.Code != http.StatusUnprocessableEntity || !strings.Contains(w.Body.String(), want) {
+			w := r.Post(r.admin, "put_bot", b)
+			if w.Code != http.StatusUnprocessableEntity || !strings.Contains(w.Body.String(), want) {
 				t.Errorf("%s: %d %s", want, w.Code, w.Body)
 			}
 		}

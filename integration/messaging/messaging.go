@@ -22,7 +22,7 @@ import (
 	"parley/service/backend"
 )
 
-// Kind sends the replies of one kind of channel. Messages and statuses come in through channels.Service.Receive and channels.Service.ReportDelivery.
+// Kind sends the replies of one kind of channel. Messages and statuses come in through channels.Service.
 type Kind interface {
 	// Send hands a reply to the channel. nil means that it is sent. Replies of one conversation are sent one after the other. After a change
 	// of the leader, Send may be called again for a reply that has left.
@@ -33,8 +33,8 @@ type Kind interface {
 
 // Reply is a message to a customer.
 type Reply struct {
-	// ID identifies the reply in channels.Service.ReportDelivery. It is the same in every call of Send, and changes when an agent sends the
-	// reply again.
+	// ID identifies the reply in channels.Service.ReportDelivery. It is the same in every call of Send, and changes
+	// when an agent sends the reply again.
 	ID      string
 	Channel *centre.Integration
 	To      *conv.ExternalAddress
@@ -42,7 +42,7 @@ type Reply struct {
 	Event   *event.Event // that has the message
 	View    *conv.View   // of the conversation, as it is now
 
-	// Keys may be set by Send: channels.MessageKey of each id that the channel has given to the reply or to a part of it.
+	// Keys may be set by Send: channels.MessageKey of each id that the channel has given to the reply or its parts.
 	Keys [][]byte
 }
 

@@ -164,7 +164,9 @@ func TestAFailedReplyIsSentAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := map[string]float64{}
-		replies := slices.IndexFunc(families, func(f *dto.MetricFamily) bool { return f.GetName() == "parley_channel_replies_total" })
+		replies := slices.IndexFunc(families, func(f *dto.MetricFamily) bool {
+			return f.GetName() == "parley_channel_replies_total"
+		})
 		for _, m := range families[replies].Metric {
 			got[m.Label[1].GetValue()] += m.Counter.GetValue()
 		}

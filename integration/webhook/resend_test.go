@@ -153,7 +153,8 @@ func TestResendWaitsForItsReceiverAndCanBeEnded(t *testing.T) {
 		r.expect("conversation.erased")
 
 		for _, since := range []int64{0, time.Now().Add(time.Hour).UnixMilli()} {
-			if w := r.Post(r.admin, "resend_webhook", protocol.ResendWebhook{ID: hook.ID, Since: since}); w.Code != http.StatusUnprocessableEntity {
+			w := r.Post(r.admin, "resend_webhook", protocol.ResendWebhook{ID: hook.ID, Since: since})
+			if w.Code != http.StatusUnprocessableEntity {
 				r.t.Errorf("since %d: %s", since, w.Body)
 			}
 		}

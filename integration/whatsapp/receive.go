@@ -141,7 +141,8 @@ func (h receiver) store(ctx context.Context, channel *centre.Integration, n clou
 }
 
 func (h receiver) status(ctx context.Context, channel *centre.Integration, s cloudapi.Status) *protocol.Error {
-	news := &conv.Delivery{State: channels.ReportedStates[s.State], Detail: s.Reason, Keys: [][]byte{channels.MessageKey(h.Backend, channel, s.ID)}}
+	key := channels.MessageKey(h.Backend, channel, s.ID)
+	news := &conv.Delivery{State: channels.ReportedStates[s.State], Detail: s.Reason, Keys: [][]byte{key}}
 	reply, part := strings.CutSuffix(s.Reference, partSuffix)
 	if part {
 		if news.State != conv.DeliveryState_DELIVERY_FAILED {

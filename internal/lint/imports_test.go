@@ -37,11 +37,13 @@ var mayImport = map[string][]string{
 const protocol = "gateway/protocol"
 
 // commandPackages have the commands. Of the packages in service, only service/commands imports them, to assemble the table.
-var commandPackages = strings.Fields(`service/accounts service/archive service/articles service/assistant service/channels
-	service/conversations service/integrations service/reports service/settings`)
+var commandPackages = strings.Fields(`service/accounts service/archive service/articles service/assistant
+	service/channels service/conversations service/integrations service/reports service/settings`)
 
 // buildsOn has the exceptions: an assistant and a channel are integrations.
-var buildsOn = map[string]string{"service/assistant": "service/integrations", "service/channels": "service/integrations"}
+var buildsOn = map[string]string{
+	"service/assistant": "service/integrations", "service/channels": "service/integrations",
+}
 
 // roomOf returns the room of a package or a file.
 func roomOf(p string) string {
@@ -114,7 +116,8 @@ func breach(s source, p string) string {
 		if to != from && to != "internal" && !allowed {
 			return "imports point one way, and not from " + from + " to " + to
 		}
-		foreign := func(c string) bool { return under(inner, c) && !under(s.path, c) && buildsOn[path.Dir(s.path)] != c }
+		base := buildsOn[path.Dir(s.path)]
+		foreign := func(c string) bool { return under(inner, c) && !under(s.path, c) && c != base }
 		if from == "service" && !under(s.path, "service/commands") && slices.ContainsFunc(commandPackages, foreign) {
 			return "within service, only service/commands imports the packages of commands"
 		}

@@ -88,9 +88,9 @@ func TestLinksLeadSomewhere(t *testing.T) {
 // functions run a test in such a bubble.
 func TestNoTestSleepsForReal(t *testing.T) {
 	bubbles := []string{
-		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "nodetest.Bubble(t,", "withLists(t,", "withHRAt(t,",
-		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "withDesks(t,", "inBubble(t,",
-		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{", "withGateways(t,",
+		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "nodetest.Bubble(t,",
+		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "withDesks(t,", "inBubble(t,", "withHRAt(t,",
+		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{", "withGateways(t,", "withLists(t,",
 	}
 	for name, text := range texts(t) {
 		if strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "internal/lint/") &&

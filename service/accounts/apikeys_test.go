@@ -113,7 +113,8 @@ func TestAKeyFromCreationToRevocation(t *testing.T) {
 		Do[protocol.ConfigOK](bot, "config", protocol.Empty{})
 		r.Pass(time.Minute)
 		Do[protocol.ConfigOK](bot, "config", protocol.Empty{})
-		if here, there := lastUse(r.App), lastUse(other); here != time.Now().UnixMilli() || there < first || there >= here {
+		here, there := lastUse(r.App), lastUse(other)
+		if here != time.Now().UnixMilli() || there < first || there >= here {
 			t.Errorf("used at %d and now; the gateways say %d and %d", first, here, there)
 		}
 

@@ -16,7 +16,10 @@ import (
 func TestAPausedCentreSendsNoInvitation(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		sent := 0
-		r.App.Accounts.Mail.Invite = func(context.Context, id.ID, *centre.Agent, string, string) *protocol.MailFinding { sent++; return nil }
+		r.App.Accounts.Mail.Invite = func(context.Context, id.ID, *centre.Agent, string, string) *protocol.MailFinding {
+			sent++
+			return nil
+		}
 		ana := gatewaytest.People()[0]
 		ana.Email = "ana@example.org"
 		r.Node.Put(ana)

@@ -25,7 +25,9 @@ func browseArticles(ctx context.Context, x *service.Exec, b *protocol.BrowseArti
 }
 
 // Browse returns a page of the articles that the customers of an inbox may read.
-func Browse(ctx context.Context, env *service.Env, inbox id.ID, b *protocol.BrowseArticles) (*protocol.BrowseOK, *protocol.Error) {
+func Browse(
+	ctx context.Context, env *service.Env, inbox id.ID, b *protocol.BrowseArticles,
+) (*protocol.BrowseOK, *protocol.Error) {
 	var r service.Reader
 	find := &art.Find{
 		Query:          r.LimitText("query", b.Query, maxArticleQuery),

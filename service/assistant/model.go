@@ -85,7 +85,8 @@ func (r *modelRun) search(ctx context.Context, q Query) (found []Article, _ erro
 	}
 	for _, f := range reply.GetFound() {
 		name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
-		found = append(found, Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.ArticleURL(r.inbox, id.FromBytes(f.Article.Id))})
+		url := r.svc.ArticleURL(r.inbox, id.FromBytes(f.Article.Id))
+		found = append(found, Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: url})
 	}
 	return found, nil
 }

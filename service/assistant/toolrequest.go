@@ -154,7 +154,8 @@ func (svc *Service) requestTool(
 			}
 			break
 		}
-		if attempt+1 == toolAttempts || !backoff.Sleep(ctx, backoff.Delay(toolFirstRetry, integrations.SignedWithin, attempt)) {
+		if attempt+1 == toolAttempts ||
+			!backoff.Sleep(ctx, backoff.Delay(toolFirstRetry, integrations.SignedWithin, attempt)) {
 			break
 		}
 	}

@@ -90,7 +90,8 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (Reply, error) 
 	t.abandon = cancel
 	own, complete := sinceAssigned(events)
 	if complete && !t.overLimit(own) {
-		if lines := t.dialogue(events[:len(events)-len(own)], own); slices.ContainsFunc(lines, func(l Line) bool { return l.Customer }) {
+		lines := t.dialogue(events[:len(events)-len(own)], own)
+		if slices.ContainsFunc(lines, func(l Line) bool { return l.Customer }) {
 			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
 		}
 	}

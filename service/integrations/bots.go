@@ -19,7 +19,8 @@ func (svc *Service) putBot(ctx context.Context, x *service.Exec, b *protocol.Put
 		return service.Plan{}, err
 	}
 	bot := &centre.Bot{TimeoutMs: b.TimeoutMS, Assistant: assistant}
-	p, err := svc.PutIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
+	i := &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}}
+	p, err := svc.PutIntegration(ctx, x, b.ID, i)
 	if err != nil {
 		return p, err
 	}

@@ -18,9 +18,11 @@ import (
 // defaultOverlap is the time for which a replaced secret stays in use.
 const defaultOverlap = 24 * time.Hour
 
-// PutIntegration plans to store i, which has everything but its id and secrets. given is the id that the caller has named, empty for a
-// new integration. The answer is protocol.Credentials. The command must be blocking.
-func (svc *Service) PutIntegration(ctx context.Context, x *service.Exec, given string, i *centre.Integration) (service.Plan, *protocol.Error) {
+// PutIntegration plans to store i, which has everything but its id and secrets. given is the id that the caller has
+// named, empty for a new integration. The answer is protocol.Credentials. The command must be blocking.
+func (svc *Service) PutIntegration(
+	ctx context.Context, x *service.Exec, given string, i *centre.Integration,
+) (service.Plan, *protocol.Error) {
 	i.Name, i.Url = strings.TrimSpace(i.Name), strings.TrimSpace(i.Url)
 	if i.Url != "" {
 		if err := svc.CheckURL(ctx, "url", i.Url); err != nil {
@@ -58,7 +60,7 @@ func (svc *Service) CheckURL(ctx context.Context, field, url string) *protocol.E
 	return nil
 }
 
-// FindIntegration returns the integration that a command names in its field id. It must be of one of the kinds, or of any if none is given.
+// FindIntegration returns the integration named in a command's field id. It must be of one of the kinds, if any.
 func FindIntegration(e *service.Env, given string, kinds ...id.Kind) (*centre.Integration, *protocol.Error) {
 	if len(kinds) == 0 {
 		kinds = []id.Kind{id.Webhook, id.Bot, id.Channel, id.Panel}

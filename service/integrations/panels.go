@@ -23,8 +23,8 @@ import (
 	"parley/service/wire"
 )
 
-// SignedWithin is how long the company's system may take. The whole command ends before the 15 s after which the console gives up its
-// connection.
+// SignedWithin is how long the company's system may take. The whole command ends before the 15 s after which the
+// console gives up its connection.
 const (
 	SignedWithin       = 10 * time.Second
 	panelCommandWithin = SignedWithin + 3*time.Second
@@ -42,7 +42,8 @@ func (svc *Service) putPanel(ctx context.Context, x *service.Exec, b *protocol.P
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
-	return svc.PutIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Panel{Panel: p}})
+	i := &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Panel{Panel: p}}
+	return svc.PutIntegration(ctx, x, b.ID, i)
 }
 
 func listPanels(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.PanelsOK, *protocol.Error) {

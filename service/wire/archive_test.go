@@ -63,7 +63,7 @@ func TestWhatIsStoredIsExportedOrDocumentedAsLeftOut(t *testing.T) {
 		d := m.ProtoReflect().Descriptor()
 		for i := range d.Fields().Len() {
 			if name := string(d.Name() + "." + d.Fields().Get(i).Name()); !slices.Contains(known, name) {
-				t.Errorf("%s is in neither list: export and import it, or add it to docs/guides/moving.md and to notArchived", name)
+				t.Errorf("%s is in no list: archive it, or add it to docs/guides/moving.md and to notArchived", name)
 			}
 		}
 	}

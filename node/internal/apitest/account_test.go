@@ -131,7 +131,7 @@ func TestPasswordReset(t *testing.T) {
 		ana, admin, conf := r.as(service.Agent), r.as(service.Administrator), gatewaytest.People()[0]
 		conf.Email = "ana@example.org"
 		r.Node.Put(conf)
-		adam := proto.CloneOf(r.Node.Config().Agent(gatewaytest.Adam)) // an administrator without a second factor gets no link
+		adam := proto.CloneOf(r.Node.Config().Agent(gatewaytest.Adam)) // without a second factor he gets no link
 		adam.Email = "adam@example.org"
 		r.Node.Put(adam)
 		must[protocol.Empty](t, r.call(admin, "set_password", protocol.SetPassword{Password: goodPassword}))
@@ -176,7 +176,8 @@ func TestPasswordReset(t *testing.T) {
 		r.Node.Put(conf)
 		refusedWith(t, reset(link, goodPassword), "link_invalid")
 
-		r.Node.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bo", Login: "bo", Role: centre.Role_AGENT, Email: conf.Email})
+		r.Node.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bo", Login: "bo", Role: centre.Role_AGENT,
+			Email: conf.Email})
 		must[protocol.Empty](t, r.call(admin, "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: goodPassword}))
 		must[protocol.Empty](t, forgot(conf.Email))
 		if synctest.Wait(); len(links) != 0 {

@@ -63,10 +63,11 @@ func TestEachPermissionAllowsItsCommandsOnly(t *testing.T) {
 func TestTheBodyDecidesWhichPermissionIsNeeded(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWithLists(t)
-		conv, contact := id.Format(id.Conversation, r.Node.Begin(id.ID{1: 9}, "Cy", "Hello")), id.Format(id.Contact, id.ID{1: 9})
-		ana := id.Format(id.Agent, gatewaytest.Ana)
+		conv := id.Format(id.Conversation, r.Node.Begin(id.ID{1: 9}, "Cy", "Hello"))
+		contact, ana := id.Format(id.Contact, id.ID{1: 9}), id.Format(id.Agent, gatewaytest.Ana)
 		r.Node.Connect(gatewaytest.Ana)
-		r.Node.Agent(gatewaytest.Ana, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: agt.Presence_NOT_ACCEPTING}}})
+		away := &agt.SetPresence{Presence: agt.Presence_NOT_ACCEPTING}
+		r.Node.Agent(gatewaytest.Ana, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: away}})
 		for _, test := range []struct {
 			has, cmd    string
 			body        any

@@ -42,7 +42,8 @@ func TestTheCallsOfTheAPIPage(t *testing.T) {
 	empty := gatewaytest.Options{Seed: func(context.Context, *actornode.Node) error { return nil }}
 	r := newRigWith(t, nodetest.Options{Node: empty})
 	r.Put(&centre.Agent{Id: gatewaytest.Adam.Bytes(), Name: "Adam", Login: "adam", Role: centre.Role_ADMINISTRATOR})
-	link := must[protocol.LinkOK](t, r.call("Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Adam)}))
+	link := must[protocol.LinkOK](t, r.call("Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "issue_link",
+		protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Adam)}))
 	server := httptest.NewServer(r.App.Gateway)
 	defer server.Close()
 
@@ -79,7 +80,8 @@ func TestTheProgramOfTheGoClientPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := newRig(t)
-	key := must[protocol.CreateAPIKeyOK](t, r.call("Bearer "+r.Node.Token(gatewaytest.Adam, 0, time.Hour), "create_api_key", protocol.CreateAPIKey{Name: "Orders", Role: "agent"}))
+	key := must[protocol.CreateAPIKeyOK](t, r.call("Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "create_api_key",
+		protocol.CreateAPIKey{Name: "Orders", Role: "agent"}))
 	server := httptest.NewServer(r.App.Gateway)
 	defer server.Close()
 

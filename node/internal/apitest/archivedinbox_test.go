@@ -2,7 +2,6 @@ package apitest_test
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -54,8 +53,7 @@ func TestArchivedInbox(t *testing.T) {
 		expect("unknown_inbox", customer(2), "start", object{"text": "Hello"})
 		expect("", customer(1), "history", object{"conv": open.Conv})
 		expect("inbox_archived", admin, "put_mail", receiveMail)
-		module := httptest.NewRecorder()
-		h.node.App.Gateway.ServeHTTP(module, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key, nil))
+		module := h.getPage("/widget-page.js?key=" + key)
 		if got := module.Body.String(); !strings.Contains(got, "is archived") || strings.Contains(got, "export") {
 			t.Errorf("the loader gets %s", got)
 		}

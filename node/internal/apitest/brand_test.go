@@ -3,8 +3,6 @@ package apitest_test
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -68,9 +66,7 @@ func TestCustomersReadOnlyPublicNames(t *testing.T) {
 			return asJSON(got)
 		}
 		page := func(path string) string {
-			w := httptest.NewRecorder()
-			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test"+path, nil))
-			return w.Body.String()
+			return h.getPage(path).Body.String()
 		}
 		contact := done[protocol.RowOK](admin, "view", of).Row.Contact
 		export := must[protocol.CustomerData](h.t, h.rest("export_contact", protocol.ExportContact{Contact: contact}, "", "Bearer "+h.token(3)))

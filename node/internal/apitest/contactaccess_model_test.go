@@ -101,7 +101,8 @@ func (h *hrCentre) supportStep(random *rand.Rand, c, other *modelCustomer) {
 			h.t.Fatalf("edit_contact of %+v: %s", *c, a.body)
 		}
 	case step == 7 && !c.merged && !other.merged && len(other.entered) > 0: // as release 0.3.0 allowed it
-		h.Node.Do(event.Agent(gatewaytest.Ana), her, &ctc.Command{Body: &ctc.Command_Merge{Merge: &ctc.Merge{Contact: with.ID.Bytes()}}})
+		merge := &ctc.Merge{Contact: with.ID.Bytes()}
+		h.Node.Do(event.Agent(gatewaytest.Ana), her, &ctc.Command{Body: &ctc.Command_Merge{Merge: merge}})
 		c.merged, other.merged = true, true
 	case step == 8 && c.merged:
 		h.ask(who, "separate_contacts", protocol.SeparateContacts{Contact: her.String(), From: with.String()})

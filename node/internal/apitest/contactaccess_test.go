@@ -228,7 +228,8 @@ func TestAnEnteredAddressOfAnotherRecordCannotBeBanned(t *testing.T) {
 func TestACardWithoutItsEarlierConversationsStaysProtected(t *testing.T) {
 	withHR(t, func(h *hrCentre) {
 		const imported = "ida@example.org"
-		h.Node.Do(event.System, h.record(imported), &ctc.Command{Body: &ctc.Command_Import{Import: &ctc.Import{Name: "Ida", Email: imported}}})
+		ida := &ctc.Import{Name: "Ida", Email: imported}
+		h.Node.Do(event.System, h.record(imported), &ctc.Command{Body: &ctc.Command_Import{Import: ida}})
 		h.mail(hrInbox, eva, "Eva", nil)
 		h.ticket(h.apiKey, protocol.Ticket{Email: imported})
 		for range 200 { // as many as a card lists

@@ -36,7 +36,8 @@ func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
 		contact := id.Ref{Kind: id.Contact, ID: id.ID{1: 9}}
 		begin := func(n byte, text string) id.Ref { // past the gateway, which limits starts
 			start := &ctc.Start{Key: id.ID{1: 1, 15: n}.Bytes(), Inbox: gatewaytest.Inbox.Bytes(), Message: &conv.Post{Text: text}}
-			reply, _ := r.Node.Do(event.Customer(contact.ID), contact, &ctc.Command{Body: &ctc.Command_Start{Start: start}}).(*ctc.Reply)
+			command := &ctc.Command{Body: &ctc.Command_Start{Start: start}}
+			reply, _ := r.Node.Do(event.Customer(contact.ID), contact, command).(*ctc.Reply)
 			return id.Ref{Kind: id.Conversation, ID: id.FromBytes(reply.GetConversation())}
 		}
 		var all []protocol.OfConv

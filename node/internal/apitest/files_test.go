@@ -32,8 +32,8 @@ func TestFilesHaveThePermissionsOfTheirMessages(t *testing.T) {
 
 		ask := func(f protocol.File) (get, send answer, reads int) {
 			f.Name = "x"
-			before := r.Node.Reads()
-			return r.download(customer, conv, f.Hash), r.call(customer, "send", protocol.Send{Conv: conv, Files: []protocol.File{f}}), r.Node.Reads() - before
+			before, body := r.Node.Reads(), protocol.Send{Conv: conv, Files: []protocol.File{f}}
+			return r.download(customer, conv, f.Hash), r.call(customer, "send", body), r.Node.Reads() - before
 		}
 		get, send, _ := ask(unknown)
 		if get.code() != protocol.NotFound || send.code() != protocol.FileGone {

@@ -335,6 +335,13 @@ func (h *testCentre) page(token string) *wsClient {
 	return l
 }
 
+// getPage requests a path that is no part of the API.
+func (h *testCentre) getPage(path string) *httptest.ResponseRecorder {
+	w := httptest.NewRecorder()
+	h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test"+path, nil))
+	return w
+}
+
 // rest sends a request over HTTP with this origin. A body of type []byte is sent unchanged.
 func (h *testCentre) rest(cmd string, body any, origin, authorization string) answer {
 	h.t.Helper()

@@ -57,7 +57,7 @@ func TestConversationsFollowASignedInCustomer(t *testing.T) {
 		conv := done[protocol.StartOK](visitor, "start", protocol.Start{Text: "Where is my order?"}).Conv
 		h.ends = append(h.ends, func() {})
 
-		calm := gatewaytest.Overload(&h.node.App.Env.Admission) // a customer with an open conversation gets in nevertheless
+		calm := gatewaytest.Overload(&h.node.App.Env.Admission) // a customer with an open conversation still gets in
 		signedIn := protocol.Hello{Inbox: inbox, Secret: phone, Former: former, Identity: token}
 		l, _, err := h.dial("")
 		h.ok(err)

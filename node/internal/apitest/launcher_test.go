@@ -2,7 +2,6 @@ package apitest_test
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -19,9 +18,7 @@ func TestAppearanceOfAnInbox(t *testing.T) {
 		admin := "Bearer " + h.token(3)
 		key := id.Format(id.Inbox, demo.OpenInbox)
 		module := func(query string) string {
-			w := httptest.NewRecorder()
-			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key+query, nil))
-			return w.Body.String()
+			return h.getPage("/widget-page.js?key=" + key + query).Body.String()
 		}
 		put := func(name string, value any) int {
 			h.pass(time.Second) // the number of commands per second is limited

@@ -37,7 +37,8 @@ func foreignObjects(p *reader, admin string) map[string][]string {
 		CannedText: protocol.CannedText{Short: "hello", Text: "Secret response"}, AnswerScope: protocol.AnswerScope{Scope: "queue", Queue: queue}})).Answer
 	display := must[protocol.DisplaysOK](h.t, call("displays", protocol.Empty{})).Displays[0].ID
 	mail := &asd.Mail{Id: id.ID{1: 7}.Bytes(), Inbox: demo.ShopInbox.Bytes(), Reason: asd.Reason_LIST, Subject: "Secret subject", Size: 1}
-	if _, err := h.node.App.Channels.SetAside(h.t.Context(), mail, []byte("Subject: Secret e-mail"), false); err != nil {
+	_, err := h.node.App.Channels.SetAside(h.t.Context(), mail, []byte("Subject: Secret e-mail"), false)
+	if err != nil {
 		h.t.Fatal(err)
 	}
 	p.keepOriginal()

@@ -181,7 +181,8 @@ func (p *reader) keepOriginal() {
 	p.t.Helper()
 	c, err := id.Parse(id.Conversation, p.conv)
 	p.ok(err)
-	if err := p.node.App.Channels.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
+	raw := strings.NewReader("Subject: Secret e-mail")
+	if err := p.node.App.Channels.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, raw); err != nil {
 		p.t.Fatal(err)
 	}
 }

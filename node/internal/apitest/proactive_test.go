@@ -1,11 +1,9 @@
 package apitest_test
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"slices"
 	"strings"
@@ -25,8 +23,7 @@ func TestProactiveMessage(t *testing.T) {
 	inCentre(t, func(h *testCentre) {
 		key := id.Format(id.Inbox, demo.OpenInbox)
 		script := func(key string) string {
-			w := httptest.NewRecorder()
-			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/proactive.js?key="+key, nil))
+			w := h.getPage("/proactive.js?key=" + key)
 			if kind := w.Header().Get("Content-Type"); w.Code != http.StatusOK || !strings.HasPrefix(kind, "text/javascript") {
 				t.Errorf("%d %s", w.Code, kind)
 			}
@@ -74,8 +71,7 @@ func TestF13RulesShowMessagesAndCountThem(t *testing.T) {
 	inCentreWith(t, true, func(h *testCentre) {
 		admin, key, marta := h.agent(3), id.Format(id.Inbox, demo.OpenInbox), id.Format(id.Agent, demo.People[0].ID)
 		get := func(script, query string) string {
-			w := httptest.NewRecorder()
-			h.node.App.Gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/"+script+"?key="+key+"&"+query, nil))
+			w := h.getPage("/" + script + "?key=" + key + "&" + query)
 			if w.Code != http.StatusOK || w.Header().Get("Access-Control-Allow-Origin") != "*" {
 				t.Errorf("%s: %d %v", script, w.Code, w.Header())
 			}
@@ -121,7 +117,7 @@ func TestF13RulesShowMessagesAndCountThem(t *testing.T) {
 			}
 		}
 		writes := func() int {
-			events, _ := h.node.App.Backend.History(context.Background(), actors.History{Target: articles.Base, Limit: 100})
+			events, _ := h.node.App.Backend.History(h.t.Context(), actors.History{Target: articles.Base, Limit: 100})
 			return len(events)
 		}
 		before := writes()

@@ -316,7 +316,8 @@ func TestForeignOrigins(t *testing.T) {
 func TestFilesForPagesOfOtherGateways(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
 		other := "https://b.example:8443"
-		r := newRig(t, func(o *app.Options) { o.OtherGateways = func() []string { return []string{other + "/support"} } })
+		others := func() []string { return []string{other + "/support"} }
+		r := newRig(t, func(o *app.Options) { o.OtherGateways = others })
 		ask := func(method, path, origin string) answer {
 			req := r.request(method, path, "", nil)
 			req.Header.Set("Origin", origin)

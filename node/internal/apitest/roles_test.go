@@ -150,7 +150,8 @@ func (p *roleHolder) plantDetails() {
 	v, copies := p.view(), []string{"zebra@copy.example"}
 	mail := &conv.Post{Text: "Hello", Via: "email", Quoted: "zebra@quote.example wrote", People: &conv.MailPeople{Cc: copies, Copies: copies, ReplyTo: "zebra@reply.example"}}
 	p.node.Do(event.Customer(id.FromBytes(v.Contact)), convRef(id.FromBytes(v.Id)), &conv.Command{Body: &conv.Command_Post{Post: mail}})
-	if err := p.node.App.Channels.KeepOriginal(p.t.Context(), id.ID{1: 8}, id.FromBytes(v.Id), []uint64{2}, strings.NewReader("From: zebra@example.org")); err != nil {
+	c, raw := id.FromBytes(v.Id), strings.NewReader("From: zebra@example.org")
+	if err := p.node.App.Channels.KeepOriginal(p.t.Context(), id.ID{1: 8}, c, []uint64{2}, raw); err != nil {
 		p.t.Fatal(err)
 	}
 	p.pass(time.Minute) // the indexes follow

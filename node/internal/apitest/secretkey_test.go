@@ -31,7 +31,8 @@ func TestSecretsOfVersionOneAreUnchanged(t *testing.T) {
 		admin, key := r.as(service.Administrator), r.key()
 		parsed, _ := protocol.ParseKey(key)
 		halves := func(purpose string, value ...[]byte) []byte {
-			return slices.Concat(r.Node.Derive(purpose, slices.Concat(value...)).Bytes(), r.Node.Derive(purpose+", second half", slices.Concat(value...)).Bytes())
+			v := slices.Concat(value...)
+			return slices.Concat(r.Node.Derive(purpose, v).Bytes(), r.Node.Derive(purpose+", second half", v).Bytes())
 		}
 		encode := base64.RawURLEncoding.EncodeToString
 		link := must[protocol.LinkOK](t, r.callKey(admin, key, "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Ana)})).Link

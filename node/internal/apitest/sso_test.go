@@ -144,7 +144,8 @@ func TestSSOCreatesAnAccountAndFollowsItsGroups(t *testing.T) {
 
 		r.userinfo = jwt.MapClaims{"realm": jwt.MapClaims{"roles": []string{"staff", "leads"}}}
 		tested := must[protocol.TestSSOOK](t, r.call(r.admin, "test_sso", r.authorize(nil)))
-		if !tested.New || tested.Claims["name"] != "Zoe" || fmt.Sprint(tested.MappedGroups) != "[leads]" || r.Node.Config().ByLogin(tested.Login) != nil {
+		if !tested.New || tested.Claims["name"] != "Zoe" || fmt.Sprint(tested.MappedGroups) != "[leads]" ||
+			r.Node.Config().ByLogin(tested.Login) != nil {
 			t.Errorf("the test shows %+v, or has created the account", tested)
 		}
 		first := must[protocol.TokenOK](t, r.signIn(nil))

@@ -55,7 +55,8 @@ func (r *rig) signsIn(inbox, user string) string {
 // mails returns the conversation that has the e-mail as its last message, or an empty row.
 func (r *rig) mails(inbox, from, text string) protocol.ListRow {
 	r.t.Helper()
-	in := intake.New(intake.Options{Service: r.node.App.Channels, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
+	in := intake.New(intake.Options{Service: r.node.App.Channels, Now: time.Now,
+		Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	raw := fmt.Sprintf("From: %s\r\nTo: help@shop.example\r\nSubject: Tent\r\nMessage-ID: <%s@example.org>\r\n\r\n%s\r\n", from, rand.Text(), text)
 	must(r.t, in.Take(r.t.Context(), r.inboxID(inbox), []byte(raw), ""))
 	return r.rowWith(text)
@@ -84,7 +85,8 @@ func (r *rig) writesByWhatsApp(inbox, user, phone, text string) protocol.ListRow
 	if user == "" {
 		m.From, m.Alias = phone, ""
 	}
-	if _, err := r.node.App.Channels.Receive(r.t.Context(), r.node.Config().ChannelOf(i), m); err != nil && err.Code != protocol.Banned {
+	_, err := r.node.App.Channels.Receive(r.t.Context(), r.node.Config().ChannelOf(i), m)
+	if err != nil && err.Code != protocol.Banned {
 		r.t.Fatal(err)
 	}
 	return r.rowWith(text)

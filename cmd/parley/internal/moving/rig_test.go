@@ -59,7 +59,8 @@ func newRigWith(t *testing.T, o gatewaytest.Options) *rig {
 	checked := http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		*w.(*httptest.ResponseRecorder) = *r.node.Serve(req)
 	})
-	r.Centre = moving.Centre{API: r.send, HTTP: clientOf(checked), URL: "http://parley.test", Token: r.node.AdminKey("Moving")}
+	token := r.node.AdminKey("Moving")
+	r.Centre = moving.Centre{API: r.send, HTTP: clientOf(checked), URL: "http://parley.test", Token: token}
 	return r
 }
 

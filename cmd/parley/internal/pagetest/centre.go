@@ -67,8 +67,8 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 		Journal: func(o *journal.Options) { o.MemTableBytes, o.CacheBytes = 1<<20, 1<<20 },
 		Mail:    func(o *send.Options) { o.TLS, o.Resolver, o.Providers = c.mail.TLS, c.mail, c.mail.Providers() },
 		App: func(o *app.Options) {
-			o.Limits.Messages, o.Limits.Burst, o.Limits.Commands = 1000, 1000, 1000 // a test writes a long conversation at once
-			o.Push = app.Push{}                                                     // nothing is sent to the push services of browsers
+			o.Limits.Messages, o.Limits.Burst, o.Limits.Commands = 1000, 1000, 1000 // tests write many messages at once
+			o.Push = app.Push{}                                                     // no push service is called
 		},
 	})
 	if err != nil {
