@@ -26,8 +26,8 @@ import (
 	"parley/integration/mail/mailtest"
 	"parley/integration/mail/oauth"
 	"parley/integration/mail/send"
+	"parley/node/nodetest"
 	"parley/service"
-	"parley/service/commands"
 )
 
 var admin = id.ID{1: 7}
@@ -35,7 +35,7 @@ var admin = id.ID{1: 7}
 // rig is a centre and a provider.
 type rig struct {
 	*testing.T
-	node   *gatewaytest.Node
+	node   *nodetest.Rig
 	server *mailtest.Server
 	service.Mail
 	sender *send.Sender
@@ -48,7 +48,7 @@ func newRig(t *testing.T) *rig {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = server.Close() })
-	r := &rig{T: t, node: gatewaytest.Start(t, gatewaytest.Options{}), server: server}
+	r := &rig{T: t, node: nodetest.Start(t, nodetest.Options{}), server: server}
 	r.restart()
 	return r
 }
@@ -102,8 +102,7 @@ func (r *rig) connect(provider, secret string) *centre.Mailbox {
 func (r *rig) receive() {
 	quiet := slog.New(slog.DiscardHandler)
 	registry := prometheus.NewRegistry()
-	in := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: r.node, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Channels,
-		Now: time.Now, Logger: quiet, Registerer: registry})
+	in := intake.New(intake.Options{Service: r.node.App.Channels, Now: time.Now, Logger: quiet, Registerer: registry})
 	stop := mail.Run(fetch.New(fetch.Options{
 		Backend: r.node, Leads: func(id.ID) bool { return true }, Take: in.Take, TLS: r.server.TLS, OAuth: r.sender.OAuth, Now: time.Now, Logger: quiet,
 		Refused: func(error) bool { return true }, Held: func(error) bool { return false }, Registerer: prometheus.NewRegistry(),

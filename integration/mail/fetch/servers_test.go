@@ -16,7 +16,6 @@ import (
 
 	"github.com/emersion/go-imap/v2/imapserver"
 	"github.com/emersion/go-sasl"
-	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -24,8 +23,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/integration/mail/fetch"
 	"parley/integration/mail/intake"
-	"parley/service"
-	"parley/service/commands"
+	"parley/node/nodetest"
 )
 
 // signingIn is a session of a server that accepts an access token instead of a password.
@@ -117,11 +115,11 @@ func TestServersThatDoNotWork(t *testing.T) {
 func TestNothingIsLostOrTakenTwice(t *testing.T) {
 	t.Parallel()
 	const messages = 120
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	configure(n, s.address)
-	i := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Channels,
-		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
-	readers := []*reader{read(t, n, i.Take, true), read(t, n, i.Take, false)}
+	n, s := nodetest.Start(t, nodetest.Options{}), newServer(t)
+	configure(n.Node, s.address)
+	i := intake.New(intake.Options{Service: n.App.Channels,
+		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: n.Registry})
+	readers := []*reader{read(t, n.Node, i.Take, true), read(t, n.Node, i.Take, false)}
 	until(t, "the mailbox is not read", readers[0].begun)
 	random := rand.New(rand.NewPCG(1, 0))
 	sender := func(k int) string { return fmt.Sprintf("customer%d@example.org", k) }
