@@ -52,6 +52,8 @@ type Options struct {
 	Patience   time.Duration // how long a server may take to answer; 0 = a minute
 	Logger     *slog.Logger
 	Registerer prometheus.Registerer
+	// Dial connects to a server; nil: over the network.
+	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
 // Times of a connection.
@@ -110,6 +112,9 @@ func New(o Options) *Fetcher {
 
 func newFetcher(o Options) *Fetcher {
 	o.Patience = cmp.Or(o.Patience, time.Minute)
+	if o.Dial == nil {
+		o.Dial = new(net.Dialer).DialContext
+	}
 	if o.OAuth == nil {
 		o.OAuth = oauth.New(outgoing.Network{TLS: o.TLS}, o.Now, o.Logger)
 	}
@@ -285,7 +290,7 @@ func (f *Fetcher) store(ctx context.Context, inbox id.ID, p *mbx.Position) error
 }
 
 // dial connects to the server.
-func dial(ctx context.Context, s *centre.MailServer) (net.Conn, string, error) {
+func (f *Fetcher) dial(ctx context.Context, s *centre.MailServer) (net.Conn, string, error) {
 	port := s.Port
 	if port == 0 {
 		port = 143
@@ -294,6 +299,6 @@ func dial(ctx context.Context, s *centre.MailServer) (net.Conn, string, error) {
 		}
 	}
 	host := strings.Trim(s.Host, "[]")
-	c, err := (&net.Dialer{}).DialContext(ctx, "tcp", net.JoinHostPort(host, fmt.Sprint(port)))
+	c, err := f.Dial(ctx, "tcp", net.JoinHostPort(host, fmt.Sprint(port)))
 	return c, host, err
 }

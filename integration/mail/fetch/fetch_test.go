@@ -19,6 +19,7 @@ import (
 	"github.com/emersion/go-imap/v2/imapserver"
 	"github.com/emersion/go-imap/v2/imapserver/imapmemserver"
 	"github.com/prometheus/client_golang/prometheus"
+	"google.golang.org/grpc/test/bufconn"
 
 	"parley/actors"
 	"parley/engine/centre"
@@ -32,7 +33,36 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/integration/mail/fetch"
+	"parley/node/nodetest"
 )
+
+// The servers listen in memory, so that the pauses of a Fetcher take no time in a bubble.
+var (
+	listeners sync.Map // by address
+	ports     atomic.Int32
+)
+
+func newAddress() string { return fmt.Sprint("127.0.0.1:", ports.Add(1)) }
+
+func listen(address string) net.Listener {
+	l := bufconn.Listen(1 << 16)
+	listeners.Store(address, l)
+	return l
+}
+
+func dial(ctx context.Context, _, address string) (net.Conn, error) {
+	l, _ := listeners.Load(address)
+	c, err := l.(*bufconn.Listener).DialContext(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("connect: %w", err)
+	}
+	return c, nil
+}
+
+// inBubble runs a test in virtual time, with a node and a server.
+func inBubble(t *testing.T, test func(*testing.T, *gatewaytest.Node, *server)) {
+	nodetest.Bubble(t, func(t *testing.T) { test(t, gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)) })
+}
 
 // server is an IMAP server with one account, which keeps its messages while it is stopped.
 type server struct {
@@ -48,7 +78,8 @@ type server struct {
 }
 
 func newServer(t *testing.T, change ...func(*server)) *server {
-	s := &server{t: t, memory: imapmemserver.New(), user: imapmemserver.NewUser("help", "hidden"), address: "127.0.0.1:0"}
+	user := imapmemserver.NewUser("help", "hidden")
+	s := &server{t: t, memory: imapmemserver.New(), user: user, address: newAddress()}
 	for _, c := range change {
 		c(s)
 	}
@@ -62,11 +93,8 @@ func newServer(t *testing.T, change ...func(*server)) *server {
 }
 
 func (s *server) start() {
-	l, err := net.Listen("tcp", s.address)
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	s.address, s.listens = l.Addr().String(), l
+	l := listen(s.address)
+	s.listens = l
 	if s.secure != nil {
 		l = tls.NewListener(l, s.secure)
 	}
@@ -96,9 +124,10 @@ func (s *server) deliver(texts ...string) {
 	}
 }
 
-func (s *server) raw(message string) {
+func (s *server) raw(message string, flags ...imap.Flag) {
 	s.t.Helper()
-	if _, err := s.user.Append("INBOX", literal{bytes.NewReader([]byte(message))}, &imap.AppendOptions{Time: s.arrived}); err != nil {
+	o := &imap.AppendOptions{Time: s.arrived, Flags: flags}
+	if _, err := s.user.Append("INBOX", literal{bytes.NewReader([]byte(message))}, o); err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -193,8 +222,8 @@ func read(t *testing.T, n *gatewaytest.Node, take take, leads bool, change ...fu
 	r.leads.Store(leads)
 	o := fetch.Options{
 		Backend: r.backend, Leads: func(id.ID) bool { return r.leads.Load() }, Take: take, Refused: func(err error) bool { return errors.Is(err, errRefused) },
-		Held: func(err error) bool { return errors.Is(err, errHeld) },
-		Now:  time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
+		Held: func(err error) bool { return errors.Is(err, errHeld) }, Dial: dial,
+		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
 	}
 	for _, c := range change {
 		c(&o)
@@ -215,6 +244,7 @@ func until(t *testing.T, what string, f func() bool) {
 	t.Helper()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
+	<-tick.C // a Fetcher looks for changes at full seconds, and a pause that began at one would end together with that
 	for late := time.After(30 * time.Second); !f(); {
 		select {
 		case <-tick.C:
@@ -239,105 +269,108 @@ func (r *reader) awaitPosition(t *testing.T, uid int) {
 }
 
 func TestEachMessageIsTakenOnce(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
-	s.deliver("from before the account was added")
-	configure(n, s.address)
-	a := read(t, n, in.take, true)
-	until(t, "the mailbox is not read", a.begun)
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
+		s.deliver("from before the account was added")
+		configure(n, s.address)
+		a := read(t, n, in.take, true)
+		until(t, "the mailbox is not read", a.begun)
 
-	s.deliver("1", "2")
-	in.want(t, "1", "2")
+		s.deliver("1", "2")
+		in.want(t, "1", "2")
 
-	in.fail["poison"] = errRefused
-	s.deliver("poison", "3")
-	in.want(t, "3")
-	if !strings.Contains(a.Status(), "refused") {
-		t.Errorf("status: %q", a.Status())
-	}
+		in.fail["poison"] = errRefused
+		s.deliver("poison", "3")
+		in.want(t, "3")
+		if !strings.Contains(a.Status(), "refused") {
+			t.Errorf("status: %q", a.Status())
+		}
 
-	s.stop()
-	s.deliver("4")
-	until(t, "the status says nothing about a server that is gone", func() bool {
-		return strings.Contains(a.Status(), "refused it") || strings.Contains(a.Status(), "connect")
+		s.stop()
+		s.deliver("4")
+		until(t, "the status says nothing about a server that is gone", func() bool {
+			return strings.Contains(a.Status(), "refused it") || strings.Contains(a.Status(), "connect")
+		})
+		s.start()
+		in.want(t, "4")
+		a.awaitPosition(t, 5)
+
+		// The node takes a message and loses the mailbox before it can store the position. The next leader gets the
+		// message again, and recognises it by its key (package intake).
+		b := read(t, n, in.take, false)
+		a.deposed.Store(true)
+		s.deliver("5")
+		in.want(t, "5")
+		a.leads.Store(false)
+		b.leads.Store(true)
+		s.deliver("6")
+		in.want(t, "5", "6")
+		if !strings.Contains(b.Status(), "refused") {
+			t.Errorf("the next leader does not know what was left out: %q", b.Status())
+		}
 	})
-	s.start()
-	in.want(t, "4")
-	a.awaitPosition(t, 5)
-
-	// The node takes a message and loses the mailbox before it can store the position. The next leader gets the message again,
-	// and recognises it by its key (package intake).
-	b := read(t, n, in.take, false)
-	a.deposed.Store(true)
-	s.deliver("5")
-	in.want(t, "5")
-	a.leads.Store(false)
-	b.leads.Store(true)
-	s.deliver("6")
-	in.want(t, "5", "6")
-	if !strings.Contains(b.Status(), "refused") {
-		t.Errorf("the next leader does not know what was left out: %q", b.Status())
-	}
 }
 
 func TestAShedMessageIsNoFailure(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	configure(n, s.address)
-	var attempts, ahead atomic.Int64
-	a := read(t, n, func(context.Context, id.ID, []byte, string) error {
-		attempts.Add(1)
-		return protocol.NewError(protocol.Busy).After(time.Millisecond)
-	}, true, func(o *fetch.Options) {
-		o.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		configure(n, s.address)
+		var attempts, ahead atomic.Int64
+		a := read(t, n, func(context.Context, id.ID, []byte, string) error {
+			attempts.Add(1)
+			return protocol.NewError(protocol.Busy).After(time.Millisecond)
+		}, true, func(o *fetch.Options) {
+			o.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+		})
+		until(t, "the mailbox is not read", a.begun)
+		s.deliver("1")
+		until(t, "the message is not tried again when it was told to", func() bool { return attempts.Load() > 5 })
+		if status := a.Status(); status != "" {
+			t.Errorf("status: %q", status)
+		}
+		ahead.Store(int64(time.Hour))
+		until(t, "a mailbox that is stuck is not reported", func() bool { return a.Status() != "" })
 	})
-	until(t, "the mailbox is not read", a.begun)
-	s.deliver("1")
-	until(t, "the message is not tried again when it was told to", func() bool { return attempts.Load() > 5 })
-	if status := a.Status(); status != "" {
-		t.Errorf("status: %q", status)
-	}
-	ahead.Store(int64(time.Hour))
-	until(t, "a mailbox that is stuck is not reported", func() bool { return a.Status() != "" })
 }
 
 // A message whose conversation cannot be used does not hold up the others. It is taken later, also by the next leader.
 func TestAMessageIsHeld(t *testing.T) {
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{"1": errHeld}}
-	configure(n, s.address)
-	a := read(t, n, in.take, true)
-	until(t, "the mailbox is not read", a.begun)
-	s.deliver("1", "2")
-	in.want(t, "2")
-	until(t, "the status says nothing", func() bool { return strings.Contains(a.Status(), "is held and tried again: quarantined") })
-	a.awaitPosition(t, 2)
-	a.leads.Store(false)
-	b := read(t, n, in.take, true)
-	in.want(t, "1")
-	until(t, "it is still held", func() bool { return b.Status() == "" })
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{"1": errHeld}}
+		configure(n, s.address)
+		a := read(t, n, in.take, true)
+		until(t, "the mailbox is not read", a.begun)
+		s.deliver("1", "2")
+		in.want(t, "2")
+		until(t, "the status says nothing", func() bool {
+			return strings.Contains(a.Status(), "is held and tried again: quarantined")
+		})
+		a.awaitPosition(t, 2)
+		a.leads.Store(false)
+		b := read(t, n, in.take, true)
+		in.want(t, "1")
+		until(t, "it is still held", func() bool { return b.Status() == "" })
+	})
 }
 
 // Messages for which there is no room are held. A flood of them does not hold up the others.
 func TestAFloodOfRefusedMessagesBlocksNothing(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
-	var flood []string
-	for i := range mailbox.MaxHeld + 1 {
-		flood = append(flood, fmt.Sprint(i))
-		in.fail[flood[i]] = errors.Join(errRefused, errHeld)
-	}
-	configure(n, s.address)
-	a := read(t, n, in.take, true)
-	until(t, "the mailbox is not read", a.begun)
-	s.deliver(append(flood, "customer")...)
-	in.want(t, "customer")
-	a.awaitPosition(t, len(flood)+1)
-	a.leads.Store(false)
-	read(t, n, in.take, true)
-	in.want(t, flood[:mailbox.MaxHeld/2]...)
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
+		var flood []string
+		for i := range mailbox.MaxHeld + 1 {
+			flood = append(flood, fmt.Sprint(i))
+			in.fail[flood[i]] = errors.Join(errRefused, errHeld)
+		}
+		configure(n, s.address)
+		a := read(t, n, in.take, true)
+		until(t, "the mailbox is not read", a.begun)
+		s.deliver(append(flood, "customer")...)
+		in.want(t, "customer")
+		a.awaitPosition(t, len(flood)+1)
+		a.leads.Store(false)
+		read(t, n, in.take, true)
+		in.want(t, flood[:mailbox.MaxHeld/2]...)
+	})
 }
 
 // keptError is the error of a held message that can be set aside.
@@ -351,113 +384,116 @@ func (e keptError) GiveUp(ctx context.Context) error {
 }
 
 func TestAMessageThatWasHeldForTooLongIsSetAside(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100)}
-	held := func(context.Context, id.ID, []byte, string) error { return keptError{in} }
-	configure(n, s.address)
-	a := read(t, n, held, true)
-	until(t, "the mailbox is not read", a.begun)
-	s.deliver("1")
-	until(t, "it is not held", func() bool { return strings.Contains(a.Status(), "is held") })
-	a.leads.Store(false)
-	read(t, n, held, true, func(o *fetch.Options) { o.Now = func() time.Time { return time.Now().Add(6 * 24 * time.Hour) } })
-	in.want(t, "set aside")
-	until(t, "it is still listed", func() bool {
-		v, err := n.View(t.Context(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
-		return err == nil && len(v.(*mbx.View).LeftOut) == 0
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100)}
+		held := func(context.Context, id.ID, []byte, string) error { return keptError{in} }
+		configure(n, s.address)
+		a := read(t, n, held, true)
+		until(t, "the mailbox is not read", a.begun)
+		s.deliver("1")
+		until(t, "it is not held", func() bool { return strings.Contains(a.Status(), "is held") })
+		a.leads.Store(false)
+		later := func() time.Time { return time.Now().Add(6 * 24 * time.Hour) }
+		read(t, n, held, true, func(o *fetch.Options) { o.Now = later })
+		in.want(t, "set aside")
+		until(t, "it is still listed", func() bool {
+			v, err := n.View(t.Context(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
+			return err == nil && len(v.(*mbx.View).LeftOut) == 0
+		})
 	})
 }
 
 // The mailbox has the reason why it cannot be read, so that every node knows it. The next leader takes it back.
 func TestTroubleIsStored(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	trouble := func() *mbx.Trouble {
-		v, err := n.View(t.Context(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
-		if err != nil {
-			t.Fatal(err)
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		trouble := func() *mbx.Trouble {
+			v, err := n.View(t.Context(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return v.(*mbx.View).Trouble
 		}
-		return v.(*mbx.View).Trouble
-	}
-	configure(n, s.address, func(m *centre.MailServer) { m.Password = "wrong" })
-	a := read(t, n, (&inbox{}).take, true)
-	until(t, "no trouble", func() bool { return strings.HasPrefix(trouble().GetWhy(), "sign in") && trouble().Since > 0 })
-	a.leads.Store(false)
-	until(t, "the first node still reads", func() bool { return a.Status() == "" })
-	configure(n, s.address)
-	read(t, n, (&inbox{}).take, true)
-	until(t, "still in trouble", func() bool { return trouble() == nil })
+		configure(n, s.address, func(m *centre.MailServer) { m.Password = "wrong" })
+		a := read(t, n, (&inbox{}).take, true)
+		until(t, "no trouble", func() bool {
+			return strings.HasPrefix(trouble().GetWhy(), "sign in") && trouble().Since > 0
+		})
+		a.leads.Store(false)
+		until(t, "the first node still reads", func() bool { return a.Status() == "" })
+		configure(n, s.address)
+		read(t, n, (&inbox{}).take, true)
+		until(t, "still in trouble", func() bool { return trouble() == nil })
+	})
 }
 
 // Many mail programs only mark what somebody deletes.
 func TestDeletedMessagesAreNotTaken(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100)}
-	configure(n, s.address)
-	until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
-	if _, err := s.user.Append("INBOX", literal{bytes.NewReader([]byte("Subject: x\r\n\r\nspam"))}, &imap.AppendOptions{Flags: []imap.Flag{imap.FlagDeleted}}); err != nil {
-		t.Fatal(err)
-	}
-	s.deliver("1")
-	in.want(t, "1")
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100)}
+		configure(n, s.address)
+		until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
+		s.raw("Subject: x\r\n\r\nspam", imap.FlagDeleted)
+		s.deliver("1")
+		in.want(t, "1")
+	})
 }
 
 func TestOldMailBeginsNoTickets(t *testing.T) {
-	t.Parallel()
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100)}
-	configure(n, s.address)
-	r := read(t, n, in.take, true)
-	position := func() string {
-		v, err := r.View(context.Background(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
-		if err != nil {
-			return ""
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100)}
+		configure(n, s.address)
+		r := read(t, n, in.take, true)
+		position := func() string {
+			v, err := r.View(context.Background(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
+			if err != nil {
+				return ""
+			}
+			return v.(*mbx.View).Position.GetAccount()
 		}
-		return v.(*mbx.View).Position.GetAccount()
-	}
-	until(t, "the mailbox is not read", func() bool { return position() != "" })
+		until(t, "the mailbox is not read", func() bool { return position() != "" })
 
-	// The server numbers its messages anew.
-	s.stop()
-	if err := errors.Join(s.user.Delete("INBOX"), s.user.Create("INBOX", nil)); err != nil {
-		t.Fatal(err)
-	}
-	s.arrived = time.Now().Add(-30 * time.Hour)
-	s.deliver("taken long ago")
-	s.arrived = time.Now().Add(-time.Hour)
-	s.deliver("1")
-	s.start()
-	in.want(t, "1")
+		// The server numbers its messages anew.
+		s.stop()
+		if err := errors.Join(s.user.Delete("INBOX"), s.user.Create("INBOX", nil)); err != nil {
+			t.Fatal(err)
+		}
+		s.arrived = time.Now().Add(-30 * time.Hour)
+		s.deliver("taken long ago")
+		s.arrived = time.Now().Add(-time.Hour)
+		s.deliver("1")
+		s.start()
+		in.want(t, "1")
 
-	// The account is removed and entered again, whoever leads the mailbox meanwhile.
-	s.stop()
-	s.deliver("answered elsewhere")
-	before := position()
-	configure(n, s.address, func(m *centre.MailServer) { m.Host = "" })
-	configure(n, s.address)
-	s.start()
-	until(t, "the mailbox is not read", func() bool { return position() != before })
-	s.deliver("2")
-	in.want(t, "2")
+		// The account is removed and entered again, whoever leads the mailbox meanwhile.
+		s.stop()
+		s.deliver("answered elsewhere")
+		before := position()
+		configure(n, s.address, func(m *centre.MailServer) { m.Host = "" })
+		configure(n, s.address)
+		s.start()
+		until(t, "the mailbox is not read", func() bool { return position() != before })
+		s.deliver("2")
+		in.want(t, "2")
+	})
 }
 
 // The position of a restored mailbox is that of the backup, so it has messages whose conversations were erased since.
 func TestMessagesFromBeforeARepeatedErasureAreLeftOut(t *testing.T) {
-	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
-	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
-	configure(n, s.address)
-	a := read(t, n, in.take, true)
-	until(t, "the mailbox is not read", a.begun)
-	erased := time.Now().Add(-time.Hour)
-	n.Do(event.System, erasures.Register, &era.Command{Body: &era.Command_Record{Record: &era.Erasure{Conversation: id.ID{15: 1}.Bytes(), At: erased.UnixMilli()}}})
-	s.arrived = erased.Add(-time.Minute)
-	s.deliver("before")
-	s.arrived = erased.Add(time.Minute)
-	s.deliver("after")
-	in.want(t, "after")
-	if !strings.Contains(a.Status(), "may have been erased") {
-		t.Errorf("status: %q", a.Status())
-	}
+	inBubble(t, func(t *testing.T, n *gatewaytest.Node, s *server) {
+		in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
+		configure(n, s.address)
+		a := read(t, n, in.take, true)
+		until(t, "the mailbox is not read", a.begun)
+		erased := time.Now().Add(-time.Hour)
+		erasure := &era.Erasure{Conversation: id.ID{15: 1}.Bytes(), At: erased.UnixMilli()}
+		n.Do(event.System, erasures.Register, &era.Command{Body: &era.Command_Record{Record: erasure}})
+		s.arrived = erased.Add(-time.Minute)
+		s.deliver("before")
+		s.arrived = erased.Add(time.Minute)
+		s.deliver("after")
+		in.want(t, "after")
+		if !strings.Contains(a.Status(), "may have been erased") {
+			t.Errorf("status: %q", a.Status())
+		}
+	})
 }

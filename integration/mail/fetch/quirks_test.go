@@ -11,6 +11,7 @@ import (
 	"parley/engine/centre"
 	"parley/gateway/gatewaytest"
 	"parley/integration/mail/fetch"
+	"parley/node/nodetest"
 )
 
 // script is an IMAP server that answers as real ones do, rightly or not. Like Courier, it sends no UIDNEXT.
@@ -22,12 +23,9 @@ type script struct {
 }
 
 func newScript(t *testing.T, uids ...int) *script {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := &script{address: newAddress(), uids: uids, answers: map[int]string{}}
+	l := listen(s.address)
 	t.Cleanup(func() { _ = l.Close() })
-	s := &script{address: l.Addr().String(), uids: uids, answers: map[int]string{}}
 	go func() {
 		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
 			go s.serve(c)
@@ -87,71 +85,80 @@ func (s *script) change(f func()) {
 func TestAServerWithoutUIDNEXT(t *testing.T) {
 	for _, old := range [][]int{nil, {3, 8}} {
 		t.Run(fmt.Sprint(old), func(t *testing.T) {
-			t.Parallel()
-			n, s, in := gatewaytest.Start(t, gatewaytest.Options{}), newScript(t, old...), &inbox{news: make(chan struct{}, 100)}
-			configure(n, s.address)
-			until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
-			s.change(func() { s.uids = append(s.uids, 9) })
-			in.want(t, "9")
+			nodetest.Bubble(t, func(t *testing.T) {
+				n, s := gatewaytest.Start(t, gatewaytest.Options{}), newScript(t, old...)
+				in := &inbox{news: make(chan struct{}, 100)}
+				configure(n, s.address)
+				until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
+				s.change(func() { s.uids = append(s.uids, 9) })
+				in.want(t, "9")
+			})
 		})
 	}
 }
 
 func TestOtherResponsesAreNotTheMessage(t *testing.T) {
-	t.Parallel()
-	n, s, in := gatewaytest.Start(t, gatewaytest.Options{}), newScript(t), &inbox{news: make(chan struct{}, 100)}
-	configure(n, s.address)
-	r := read(t, n, in.take, true)
-	until(t, "the mailbox is not read", r.begun)
-	s.change(func() {
-		s.uids = []int{1, 2, 3, 4}
-		s.answers[1] = "* 1 FETCH (UID 1 FLAGS (\\Seen))\r\n* 1 FETCH (UID 1 BODY[]<0> BODY)\r\nTAG OK done"
-		s.answers[2] = "* 2 FETCH (FLAGS (\\Seen))\r\n* 2 FETCH (UID 2 BODY[]<0> BODY)\r\n* 1 FETCH (UID 1 FLAGS ())\r\nTAG OK done"
-		s.answers[3] = "* 3 FETCH (BODY[]<0> BODY UID 3)\r\nTAG OK done"
-		s.answers[4] = "* 4 FETCH (UID 4 BODY[] BODY)\r\nTAG OK done"
+	nodetest.Bubble(t, func(t *testing.T) {
+		n, s, in := gatewaytest.Start(t, gatewaytest.Options{}), newScript(t), &inbox{news: make(chan struct{}, 100)}
+		configure(n, s.address)
+		r := read(t, n, in.take, true)
+		until(t, "the mailbox is not read", r.begun)
+		s.change(func() {
+			s.uids = []int{1, 2, 3, 4}
+			s.answers[1] = "* 1 FETCH (UID 1 FLAGS (\\Seen))\r\n* 1 FETCH (UID 1 BODY[]<0> BODY)\r\nTAG OK done"
+			s.answers[2] = "* 2 FETCH (FLAGS (\\Seen))\r\n* 2 FETCH (UID 2 BODY[]<0> BODY)\r\n" +
+				"* 1 FETCH (UID 1 FLAGS ())\r\nTAG OK done"
+			s.answers[3] = "* 3 FETCH (BODY[]<0> BODY UID 3)\r\nTAG OK done"
+			s.answers[4] = "* 4 FETCH (UID 4 BODY[] BODY)\r\nTAG OK done"
+		})
+		in.want(t, "1", "2", "3", "4")
+		if r.Status() != "" {
+			t.Errorf("status: %q", r.Status())
+		}
 	})
-	in.want(t, "1", "2", "3", "4")
-	if r.Status() != "" {
-		t.Errorf("status: %q", r.Status())
-	}
 }
 
 // A message that the server lists and does not return holds up no other. It is taken later, and forgotten only when it is deleted.
 func TestAMessageThatIsNotReturnedIsHeld(t *testing.T) {
-	t.Parallel()
-	n, s, in := gatewaytest.Start(t, gatewaytest.Options{}), newScript(t), &inbox{news: make(chan struct{}, 100)}
-	configure(n, s.address)
-	a := read(t, n, in.take, true)
-	until(t, "the mailbox is not read", a.begun)
-	s.change(func() {
-		s.uids = []int{1, 2, 3, 4, 5, 6}
-		s.answers = map[int]string{
-			1: "TAG OK FETCH completed.", 2: "TAG NO The message could not be converted.", 3: "* 3 FETCH (UID 3 FLAGS (\\Seen))\r\nTAG OK done",
-			4: "* 4 FETCH (UID 4 BODY[]<0> NIL)\r\nTAG OK done", 5: "close",
+	nodetest.Bubble(t, func(t *testing.T) {
+		n, s, in := gatewaytest.Start(t, gatewaytest.Options{}), newScript(t), &inbox{news: make(chan struct{}, 100)}
+		configure(n, s.address)
+		a := read(t, n, in.take, true)
+		until(t, "the mailbox is not read", a.begun)
+		s.change(func() {
+			s.uids = []int{1, 2, 3, 4, 5, 6}
+			s.answers = map[int]string{
+				1: "TAG OK FETCH completed.", 2: "TAG NO The message could not be converted.",
+				3: "* 3 FETCH (UID 3 FLAGS (\\Seen))\r\nTAG OK done",
+				4: "* 4 FETCH (UID 4 BODY[]<0> NIL)\r\nTAG OK done", 5: "close",
+			}
+		})
+		in.want(t, "6")
+		a.awaitPosition(t, 6)
+		status := a.Status()
+		if strings.Count(status, "is held") != 5 || !strings.Contains(status, "could not be converted") {
+			t.Errorf("status: %q", status)
 		}
-	})
-	in.want(t, "6")
-	a.awaitPosition(t, 6)
-	if status := a.Status(); strings.Count(status, "is held") != 5 || !strings.Contains(status, "could not be converted") {
-		t.Errorf("status: %q", status)
-	}
-	a.leads.Store(false)
-	until(t, "the first node still reads", func() bool { return a.Status() == "" })
-	s.change(func() {
-		s.uids = []int{1, 2, 3, 5, 6}
-		s.answers = map[int]string{2: "TAG NO Still not.", 4: "TAG NO Some of the requested messages no longer exist."}
-	})
-	b := read(t, n, in.take, true)
-	in.want(t, "1", "3", "5")
-	until(t, "not only message 2 is held", func() bool {
-		return strings.Count(b.Status(), "is held") == 1 && strings.Contains(b.Status(), "message 2 ")
+		a.leads.Store(false)
+		until(t, "the first node still reads", func() bool { return a.Status() == "" })
+		s.change(func() {
+			s.uids = []int{1, 2, 3, 5, 6}
+			s.answers = map[int]string{2: "TAG NO Still not.",
+				4: "TAG NO Some of the requested messages no longer exist."}
+		})
+		b := read(t, n, in.take, true)
+		in.want(t, "1", "3", "5")
+		until(t, "not only message 2 is held", func() bool {
+			return strings.Count(b.Status(), "is held") == 1 && strings.Contains(b.Status(), "message 2 ")
+		})
 	})
 }
 
 func TestTheCheckNeedsNoUIDNEXT(t *testing.T) {
 	at, _ := net.ResolveTCPAddr("tcp", newScript(t, 3).address)
 	server := &centre.MailServer{Host: "127.0.0.1", Port: int32(at.Port), Security: centre.MailPlain}
-	if err := fetch.Check(t.Context(), fetch.Options{}, gatewaytest.Inbox, &centre.Imap{Server: server}); err != nil {
+	err := fetch.Check(t.Context(), fetch.Options{Dial: dial}, gatewaytest.Inbox, &centre.Imap{Server: server})
+	if err != nil {
 		t.Error(err)
 	}
 }

@@ -97,7 +97,7 @@ func TestServersThatDoNotWork(t *testing.T) {
 		}, "expired"},
 		// On a busy machine the time can be over before the connection is made. Both errors name the server.
 		{"silent", silent.Addr().String(), func(*centre.MailServer) {},
-			func(o *fetch.Options) { o.Patience = 50 * time.Millisecond }, "127.0.0.1"},
+			func(o *fetch.Options) { o.Patience, o.Dial = 50*time.Millisecond, nil }, "127.0.0.1"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := gatewaytest.Start(t, gatewaytest.Options{})
@@ -113,46 +113,48 @@ func TestServersThatDoNotWork(t *testing.T) {
 
 // Whatever fails meanwhile, each message begins one ticket.
 func TestNothingIsLostOrTakenTwice(t *testing.T) {
-	t.Parallel()
-	const messages = 120
-	n, s := nodetest.Start(t, nodetest.Options{}), newServer(t)
-	configure(n.Node, s.address)
-	i := intake.New(intake.Options{Service: n.App.Channels,
-		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: n.Registry})
-	readers := []*reader{read(t, n.Node, i.Take, true), read(t, n.Node, i.Take, false)}
-	until(t, "the mailbox is not read", readers[0].begun)
-	random := rand.New(rand.NewPCG(1, 0))
-	sender := func(k int) string { return fmt.Sprintf("customer%d@example.org", k) }
-	count := func(k int) int {
-		v, err := n.View(t.Context(), id.Ref{Kind: id.Contact, ID: n.Derive("contact by e-mail", []byte(sender(k)))})
-		if err != nil {
-			return 0
+	nodetest.Bubble(t, func(t *testing.T) {
+		const messages = 120
+		n, s := nodetest.Start(t, nodetest.Options{}), newServer(t)
+		configure(n.Node, s.address)
+		i := intake.New(intake.Options{Service: n.App.Channels,
+			Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: n.Registry})
+		readers := []*reader{read(t, n.Node, i.Take, true), read(t, n.Node, i.Take, false)}
+		until(t, "the mailbox is not read", readers[0].begun)
+		random := rand.New(rand.NewPCG(1, 0))
+		sender := func(k int) string { return fmt.Sprintf("customer%d@example.org", k) }
+		count := func(k int) int {
+			contact := n.Derive("contact by e-mail", []byte(sender(k)))
+			v, err := n.View(t.Context(), id.Ref{Kind: id.Contact, ID: contact})
+			if err != nil {
+				return 0
+			}
+			return len(v.(*ctc.View).Conversations)
 		}
-		return len(v.(*ctc.View).Conversations)
-	}
-	leader := 0
-	for k := range messages {
-		s.raw(fmt.Sprintf("From: %s\r\nMessage-ID: <%d@example.org>\r\n\r\nHello", sender(k), k))
-		switch random.IntN(12) {
-		case 0: // a new leader, while the old one still reads and can no longer store its position
-			readers[leader].deposed.Store(true)
-			leader = 1 - leader
-			readers[leader].deposed.Store(false)
-			readers[leader].leads.Store(true)
-			readers[1-leader].leads.Store(false)
-		case 1:
-			s.stop()
-			s.start()
-		case 2:
+		leader := 0
+		for k := range messages {
+			s.raw(fmt.Sprintf("From: %s\r\nMessage-ID: <%d@example.org>\r\n\r\nHello", sender(k), k))
+			switch random.IntN(12) {
+			case 0: // a new leader, while the old one still reads and can no longer store its position
+				readers[leader].deposed.Store(true)
+				leader = 1 - leader
+				readers[leader].deposed.Store(false)
+				readers[leader].leads.Store(true)
+				readers[1-leader].leads.Store(false)
+			case 1:
+				s.stop()
+				s.start()
+			case 2:
+				until(t, "a message is not taken", func() bool { return count(k) > 0 })
+			}
+		}
+		for k := range messages {
 			until(t, "a message is not taken", func() bool { return count(k) > 0 })
 		}
-	}
-	for k := range messages {
-		until(t, "a message is not taken", func() bool { return count(k) > 0 })
-	}
-	for k := range messages {
-		if c := count(k); c != 1 {
-			t.Errorf("message %d began %d tickets", k, c)
+		for k := range messages {
+			if c := count(k); c != 1 {
+				t.Errorf("message %d began %d tickets", k, c)
+			}
 		}
-	}
+	})
 }

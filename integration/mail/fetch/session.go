@@ -133,7 +133,7 @@ func (s *session) connect(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, s.Patience)
 	defer cancel()
 	server := s.config.Server
-	conn, host, err := dial(ctx, server)
+	conn, host, err := s.dial(ctx, server)
 	if err != nil {
 		return err
 	}
