@@ -8,8 +8,7 @@ cd "$(dirname "$0")/.."
 tools/node_modules/.bin/buf lint
 tools/node_modules/.bin/buf generate
 # genfields imports this package, which may not compile with tables that are out of date.
-rm -f gateway/protocol/events_gen.go
-go run ./service/wire/genfields
+go run -overlay <(echo '{"Replace": {"gateway/protocol/events_gen.go": ""}}') ./service/wire/genfields
 go run ./gateway/protocol/settings
 go test ./gateway/protocol -run TestTablesOfThePage -update
 go test ./service -run TestPermissionsOfThePage -update

@@ -97,8 +97,6 @@ func (d *draft) restore(who *centre.Agent) error {
 	return nil
 }
 
-func deletesPublicMessage(b *conv.MessageRef) bool { return b.Pub > 0 }
-
 func (c *core) applyMessageDeleted(b *conv.MessageRef) {
 	c.deleted = append(slices.Clip(c.deleted), b.Seq)
 	if b.WithSubject {

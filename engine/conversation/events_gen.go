@@ -108,7 +108,7 @@ func public(body *conv.Event) bool {
 	case *conv.Event_Started:
 		return true
 	case *conv.Event_Posted:
-		return isNoNote(b.Posted)
+		return !b.Posted.Note
 	case *conv.Event_Assigned:
 		return true
 	case *conv.Event_Unassigned:
@@ -126,9 +126,9 @@ func public(body *conv.Event) bool {
 	case *conv.Event_Rated:
 		return true
 	case *conv.Event_MessageDeleted:
-		return deletesPublicMessage(b.MessageDeleted)
+		return b.MessageDeleted.Pub > 0
 	case *conv.Event_MessageRedacted:
-		return redactsPublicMessage(b.MessageRedacted)
+		return b.MessageRedacted.GetMessage().GetPub() > 0
 	case *conv.Event_Joined:
 		return true
 	case *conv.Event_Left:
@@ -136,7 +136,7 @@ func public(body *conv.Event) bool {
 	case *conv.Event_KindSet:
 		return true
 	case *conv.Event_Mail:
-		return requestedByCustomer(b.Mail)
+		return b.Mail.ByCustomer
 	}
 	return false
 }

@@ -316,6 +316,3 @@ func (c *core) applyMail(m *conv.Mail, at int64) {
 		l.failed = l.failed || m.Why == MailRefused || m.Why == MailReturned
 	}
 }
-
-// requestedByCustomer decides whether customers get the event of an e-mail.
-func requestedByCustomer(m *conv.Mail) bool { return m.ByCustomer }

@@ -195,6 +195,3 @@ func (d *draft) mayHandle(who *centre.Agent) bool {
 	me := d.in.By.ID
 	return d.leads(who) || d.serves(me) || d.assignee() == me || d.takesPart(me)
 }
-
-// isNoNote decides whether customers get a message. Notes are never public.
-func isNoNote(p *conv.Posted) bool { return !p.Note }

@@ -86,8 +86,6 @@ func (d *draft) redactMessage(r *conv.Redaction) error {
 	return nil
 }
 
-func redactsPublicMessage(r *conv.Redaction) bool { return r.GetMessage().GetPub() > 0 }
-
 func (c *core) applyMessageRedacted(r *conv.Redaction) {
 	seq := r.Message.GetSeq()
 	if r.Message.GetWithSubject() {

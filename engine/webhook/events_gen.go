@@ -9,10 +9,9 @@ func conversationType(body *conv.Event) string {
 	case *conv.Event_Started:
 		return "conversation.started"
 	case *conv.Event_Posted:
-		if !permitsHooks(b.Posted) {
-			return ""
+		if b.Posted.Permits(conv.Hooking) {
+			return "message.created"
 		}
-		return "message.created"
 	case *conv.Event_Assigned:
 		return "conversation.assigned"
 	case *conv.Event_Unassigned:
@@ -22,10 +21,9 @@ func conversationType(body *conv.Event) string {
 	case *conv.Event_HandedOver:
 		return "conversation.handed_over"
 	case *conv.Event_Resolved:
-		if !isNewResolution(b.Resolved) {
-			return ""
+		if !b.Resolved.Unmerged {
+			return "conversation.resolved"
 		}
-		return "conversation.resolved"
 	case *conv.Event_Reopened:
 		return "conversation.reopened"
 	case *conv.Event_Closed:
@@ -33,15 +31,13 @@ func conversationType(body *conv.Event) string {
 	case *conv.Event_Rated:
 		return "conversation.rated"
 	case *conv.Event_RatingRequest:
-		if !isDecidedRequest(b.RatingRequest) {
-			return ""
+		if b.RatingRequest.State != conv.RatingRequest_CHECKING {
+			return "conversation.rating_request"
 		}
-		return "conversation.rating_request"
 	case *conv.Event_Queued:
-		if !overflows(b.Queued) {
-			return ""
+		if b.Queued.Overflow != nil {
+			return "conversation.transferred"
 		}
-		return "conversation.transferred"
 	case *conv.Event_ContactSet:
 		return "conversation.contact_set"
 	case *conv.Event_Labelled:
@@ -53,10 +49,9 @@ func conversationType(body *conv.Event) string {
 	case *conv.Event_PrioritySet:
 		return "conversation.priority_set"
 	case *conv.Event_TargetsSet:
-		if !missesTarget(b.TargetsSet) {
-			return ""
+		if missesTarget(b.TargetsSet) {
+			return "conversation.target_missed"
 		}
-		return "conversation.target_missed"
 	case *conv.Event_MessageDeleted:
 		return "message.deleted"
 	case *conv.Event_MessageRedacted:
@@ -82,15 +77,13 @@ func conversationType(body *conv.Event) string {
 	case *conv.Event_KindSet:
 		return "conversation.kind_set"
 	case *conv.Event_Delivery:
-		if !changesDelivery(b.Delivery) {
-			return ""
+		if !b.Delivery.OnlyClaim {
+			return "message.delivery"
 		}
-		return "message.delivery"
 	case *conv.Event_UnreadChecked:
-		if !isUnread(b.UnreadChecked) {
-			return ""
+		if b.UnreadChecked.Unread {
+			return "conversation.unread"
 		}
-		return "conversation.unread"
 	}
 	return ""
 }

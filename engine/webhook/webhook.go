@@ -43,27 +43,9 @@ func TypeOf(e *event.Event) string {
 	return ""
 }
 
-// The conditions that the events of conv.proto name in hook_if.
-
-func permitsHooks(b *conv.Posted) bool { return b.Permits(conv.Hooking) }
-
-func changesDelivery(b *conv.Delivery) bool { return !b.GetOnlyClaim() }
-
-func isUnread(b *conv.UnreadChecked) bool { return b.Unread }
-
-func overflows(b *conv.Queued) bool { return b.Overflow != nil }
-
 func missesTarget(b *conv.TargetsSet) bool {
 	missed := func(c *conv.Clock) bool { return c.Result == conv.Result_MISSED }
 	return slices.ContainsFunc(b.Results, missed)
-}
-
-// isNewResolution is false when a merge is undone: receivers would count the resolution, or send
-// their survey, again.
-func isNewResolution(b *conv.Resolved) bool { return !b.GetUnmerged() }
-
-func isDecidedRequest(b *conv.RatingRequest) bool {
-	return b.GetState() != conv.RatingRequest_CHECKING
 }
 
 func contactType(e *ctc.Event) string {

@@ -34,7 +34,7 @@ func agentEvent(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_Rated:
 		return "rated", publicRated(b.Rated)
 	case *conv.Event_RatingRequest:
-		if isDecidedRequest(b.RatingRequest) {
+		if b.RatingRequest.State != conv.RatingRequest_CHECKING {
 			return "rating_request", ratingRequestBody(b.RatingRequest)
 		}
 	case *conv.Event_Queued:

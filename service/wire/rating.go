@@ -11,8 +11,6 @@ import (
 
 var ratingRequestStates = wordsOf[conv.RatingRequest_State](conv.RatingRequest_State_name)
 
-func isDecidedRequest(r *conv.RatingRequest) bool { return r.State != conv.RatingRequest_CHECKING }
-
 func ratingRequestBody(r *conv.RatingRequest) protocol.RatingRequestBody {
 	return protocol.RatingRequestBody{
 		State: ratingRequestStates.of(r.State), Via: r.Via, Until: r.Until, Reason: r.Reason,

@@ -9607,6 +9607,7 @@ type Event_HandedOver struct {
 }
 
 type Event_Resolved struct {
+	// A receiver would count the resolution of an undone merge again, or send its survey again.
 	Resolved *Resolved `protobuf:"bytes,9,opt,name=resolved,proto3,oneof"`
 }
 
@@ -17044,10 +17045,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
 	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\x12(\n" +
 	"\x0fwants_reference\x18\xf0\x15 \x01(\bR\x0ewantsReference\x12-\n" +
-	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xbcS\n" +
+	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xc5S\n" +
 	"\x05Event\x12\xa3\x01\n" +
-	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedBq\x8a\xb5\x18m\x12\x1bThe conversation has begun.8\x01J\x14conversation.startedZ4A conversation has begun. Its first message follows.h\x01H\x00R\astarted\x12\xbc\x02\n" +
-	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedB\x8c\x02\x8a\xb5\x18\x87\x02\x12aA message, or for agents also a note. The text of a deleted one is empty, except for supervisors.\x1a\amessage8\x01B\bisNoNoteJ\x0fmessage.createdR\fpermitsHooksZ]A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request.h\x02r\amessager\x04noteH\x00R\x06posted\x12~\n" +
+	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedBq\x8a\xb5\x18m\x12\x1bThe conversation has begun.8\x01J\x14conversation.startedZ4A conversation has begun. Its first message follows.h\x01H\x00R\astarted\x12\xc6\x02\n" +
+	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedB\x96\x02\x8a\xb5\x18\x91\x02\x12aA message, or for agents also a note. The text of a deleted one is empty, except for supervisors.\x1a\amessage8\x01B\a!b.NoteJ\x0fmessage.createdR\x17b.Permits(conv.Hooking)Z]A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request.h\x02r\amessager\x04noteH\x00R\x06posted\x12~\n" +
 	"\bassigned\x18\x06 \x01(\v2\x15.parley.conv.AssignedBI\x8a\xb5\x18E\x12\x1eAn agent has the conversation.8\x01J\x15conversation.assignedh\ar\bassignedH\x00R\bassigned\x12\xba\x01\n" +
 	"\n" +
 	"unassigned\x18\f \x01(\v2\x17.parley.conv.UnassignedB\x7f\x8a\xb5\x18{\x12(The conversation no longer has an owner.8\x01J\x17conversation.unassignedZ&Its agent has given it up or was lost.h\br\n" +
@@ -17056,14 +17057,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fbot_assigned\x18\xf2\a \x01(\v2\x18.parley.conv.BotAssignedBP\x8a\xb5\x18L\b\x04\x12\x1bA bot has the conversation.8\x01J\x19conversation.bot_assignedh\tr\fbot_assignedH\x00R\vbotAssigned\x12\xf8\x01\n" +
 	"\vhanded_over\x18\xf3\a \x01(\v2\x17.parley.conv.HandedOverB\xba\x01\x8a\xb5\x18\xb5\x01\b\x04\x12OThe bot no longer has the conversation, which goes to the queue or to an agent.8\x01J\x18conversation.handed_overZ5It has gone from its bot to the queue or to an agent.h\n" +
 	"r\vhanded_overH\x00R\n" +
-	"handedOver\x12\xb1\x01\n" +
-	"\bresolved\x18\t \x01(\v2\x15.parley.conv.ResolvedB|\x8a\xb5\x18x\x12\x1eThe conversation was resolved.\"\x0epublicResolved8\x01J\x15conversation.resolvedR\x0fisNewResolutionZ\x10It was resolved.h\x18r\bresolvedH\x00R\bresolved\x12\x8c\x01\n" +
+	"handedOver\x12\xad\x01\n" +
+	"\bresolved\x18\t \x01(\v2\x15.parley.conv.ResolvedBx\x8a\xb5\x18t\x12\x1eThe conversation was resolved.\"\x0epublicResolved8\x01J\x15conversation.resolvedR\v!b.UnmergedZ\x10It was resolved.h\x18r\bresolvedH\x00R\bresolved\x12\x8c\x01\n" +
 	"\breopened\x18\n" +
 	" \x01(\v2\x15.parley.conv.ReopenedBW\x8a\xb5\x18S\x12,A resolved or parked conversation continues.8\x01J\x15conversation.reopenedh\x19r\breopenedH\x00R\breopened\x12\xd8\x01\n" +
 	"\x06closed\x18\v \x01(\v2\x13.parley.conv.ClosedB\xa8\x01\x8a\xb5\x18\xa3\x01\x12?The conversation is closed. A further message starts a new one.\"\fpublicClosed8\x01J\x13conversation.closedZ1It is closed. A further message starts a new one.h\x1ar\x06closedH\x00R\x06closed\x12\xcd\x01\n" +
-	"\x05rated\x18\x10 \x01(\v2\x12.parley.conv.RatedB\xa0\x01\x8a\xb5\x18\x9b\x01\x12(The customer has rated the conversation.\"\vpublicRated8\x01J\x12conversation.ratedZCThe customer has rated it, or a program has submitted their rating.h\x1br\x05ratedH\x00R\x05rated\x12\xaa\x02\n" +
-	"\x0erating_request\x18\xfc\x11 \x01(\v2\x1a.parley.conv.RatingRequestB\xe3\x01\x8a\xb5\x18\xde\x01\b\x06\x12bA request for a rating by e-mail or in a messaging channel is planned, made, skipped or cancelled.*\x10isDecidedRequestJ\x1bconversation.rating_requestR\x10isDecidedRequesth\x1cr\frating_askedr\rrating_failedz\x16leavesOutRatingRequestH\x00R\rratingRequest\x12\x84\x01\n" +
-	"\x06queued\x18\x03 \x01(\v2\x13.parley.conv.QueuedBU\x8a\xb5\x18Q\x12\"The conversation waits in a queue.J\x18conversation.transferredR\toverflowsr\x06queuedH\x00R\x06queued\x12`\n" +
+	"\x05rated\x18\x10 \x01(\v2\x12.parley.conv.RatedB\xa0\x01\x8a\xb5\x18\x9b\x01\x12(The customer has rated the conversation.\"\vpublicRated8\x01J\x12conversation.ratedZCThe customer has rated it, or a program has submitted their rating.h\x1br\x05ratedH\x00R\x05rated\x12\xae\x02\n" +
+	"\x0erating_request\x18\xfc\x11 \x01(\v2\x1a.parley.conv.RatingRequestB\xe7\x01\x8a\xb5\x18\xe2\x01\b\x06\x12bA request for a rating by e-mail or in a messaging channel is planned, made, skipped or cancelled.*&b.State != conv.RatingRequest_CHECKINGJ\x1bconversation.rating_requesth\x1cr\frating_askedr\rrating_failedz\x16leavesOutRatingRequestH\x00R\rratingRequest\x12\x8c\x01\n" +
+	"\x06queued\x18\x03 \x01(\v2\x13.parley.conv.QueuedB]\x8a\xb5\x18Y\x12\"The conversation waits in a queue.J\x18conversation.transferredR\x11b.Overflow != nilr\x06queuedH\x00R\x06queued\x12`\n" +
 	"\aoffered\x18\x04 \x01(\v2\x14.parley.conv.OfferedB.\x8a\xb5\x18*\x12(The conversation is offered to an agent.H\x00R\aoffered\x12l\n" +
 	"\voffer_ended\x18\x05 \x01(\v2\x17.parley.conv.OfferEndedB0\x8a\xb5\x18,\x12*The offer has ended without an assignment.H\x00R\n" +
 	"offerEnded\x12m\n" +
@@ -17085,16 +17086,16 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"status_setH\x00R\tstatusSet\x12\x98\x01\n" +
 	"\fpriority_set\x18\x17 \x01(\v2\x18.parley.conv.PrioritySetBY\x8a\xb5\x18U\b\x03\x12\x19The priority has changed.J\x19conversation.priority_setZ\x19Its priority has changed.h\x0fH\x00R\vprioritySet\x12_\n" +
 	"\n" +
-	"skills_set\x18\x19 \x01(\v2\x13.parley.conv.SkillsB)\x8a\xb5\x18%\b\x04\x12!The required skills have changed.H\x00R\tskillsSet\x12\xe7\x01\n" +
-	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedB\xa1\x01\x8a\xb5\x18\x9c\x01\b\x04\x12/An action of a message or a rule had no effect.*\rrefusesAction2X\x12FAn SLA policy does not apply, because its patterns need too much time.\x1a\x0epolicy_skippedH\x00R\ractionRefused\x12p\n" +
+	"skills_set\x18\x19 \x01(\v2\x13.parley.conv.SkillsB)\x8a\xb5\x18%\b\x04\x12!The required skills have changed.H\x00R\tskillsSet\x12\xea\x01\n" +
+	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedB\xa4\x01\x8a\xb5\x18\x9f\x01\b\x04\x12/An action of a message or a rule had no effect.*\x10refusesAction(b)2X\x12FAn SLA policy does not apply, because its patterns need too much time.\x1a\x0epolicy_skippedH\x00R\ractionRefused\x12p\n" +
 	"\n" +
 	"rule_acted\x18\xf2\x06 \x01(\v2\x16.parley.conv.RuleActedB6\x8a\xb5\x182\b\x04\x12.A rule acts. The events of its actions follow.H\x00R\truleActed\x12\x9e\x01\n" +
 	"\x0erule_scheduled\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleTimerB\\\x8a\xb5\x18X\b\x04\x12TA rule with a delay will act if its conditions still hold, or will not act any more.H\x00R\rruleScheduled\x12\xc1\x01\n" +
-	"\x17customer_attributes_set\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesBe\x8a\xb5\x18a\b\x04\x12RAn attribute or a label of the customer that a rule or a policy tests has changed.\"\temptyBodyH\x00R\x15customerAttributesSet\x12\x8b\x02\n" +
-	"\vtargets_set\x18\xf3\x06 \x01(\v2\x17.parley.conv.TargetsSetB\xcd\x01\x8a\xb5\x18\xc8\x01\b\x04\x12bThe service level policy or the time for a target has changed, or a target is near, met or missed.\"\vtargetsBodyJ\x1aconversation.target_missedR\fmissesTargetZ'A target of an SLA policy was breached.h\x16H\x00R\n" +
-	"targetsSet\x12\xa6\x02\n" +
-	"\x0fmessage_deleted\x18Z \x01(\v2\x17.parley.conv.MessageRefB\xe1\x01\x8a\xb5\x18\xdc\x01\b\x03\x12gThe message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes.8\x01B\x14deletesPublicMessageJ\x0fmessage.deletedZ4A message was deleted. Remove your copy of its text.b\x0eDeletedMessageh\x03H\x00R\x0emessageDeleted\x12\x85\x03\n" +
-	"\x10message_redacted\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionB\xbe\x02\x8a\xb5\x18\xb9\x02\b\x04\x12\xbe\x01Parts of the message with this `seq`, in the receiver's numbers, were masked. In your copy, replace their code points by ▇, except spaces and line feeds. Customers do not get it for notes.8\x01B\x14redactsPublicMessageJ\x10message.redactedZ7Parts of a message were masked. Mask them in your copy.b\x0fRedactedMessageh\x04H\x00R\x0fmessageRedacted\x12k\n" +
+	"\x17customer_attributes_set\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesBe\x8a\xb5\x18a\b\x04\x12RAn attribute or a label of the customer that a rule or a policy tests has changed.\"\temptyBodyH\x00R\x15customerAttributesSet\x12\x8e\x02\n" +
+	"\vtargets_set\x18\xf3\x06 \x01(\v2\x17.parley.conv.TargetsSetB\xd0\x01\x8a\xb5\x18\xcb\x01\b\x04\x12bThe service level policy or the time for a target has changed, or a target is near, met or missed.\"\vtargetsBodyJ\x1aconversation.target_missedR\x0fmissesTarget(b)Z'A target of an SLA policy was breached.h\x16H\x00R\n" +
+	"targetsSet\x12\x9b\x02\n" +
+	"\x0fmessage_deleted\x18Z \x01(\v2\x17.parley.conv.MessageRefB\xd6\x01\x8a\xb5\x18\xd1\x01\b\x03\x12gThe message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes.8\x01B\tb.Pub > 0J\x0fmessage.deletedZ4A message was deleted. Remove your copy of its text.b\x0eDeletedMessageh\x03H\x00R\x0emessageDeleted\x12\x8c\x03\n" +
+	"\x10message_redacted\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionB\xc5\x02\x8a\xb5\x18\xc0\x02\b\x04\x12\xbe\x01Parts of the message with this `seq`, in the receiver's numbers, were masked. In your copy, replace their code points by ▇, except spaces and line feeds. Customers do not get it for notes.8\x01B\x1bb.GetMessage().GetPub() > 0J\x10message.redactedZ7Parts of a message were masked. Mask them in your copy.b\x0fRedactedMessageh\x04H\x00R\x0fmessageRedacted\x12k\n" +
 	"\x05muted\x18F \x01(\v2\x12.parley.conv.MutedB?\x8a\xb5\x18;\b\x03\x127The customer's messages do not reopen the conversation.H\x00R\x05muted\x12\xcb\x01\n" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteB\x98\x01\x8a\xb5\x18\x93\x01\b\x03\x12:The conversation was deleted. Only supervisors see it now.\"\temptyBodyJ\x14conversation.deletedZ0A supervisor has deleted it, and can restore it.h\x1dH\x00R\adeleted\x12\x87\x01\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreBR\x8a\xb5\x18N\b\x03\x12&The deleted conversation was restored.\"\temptyBodyJ\x15conversation.restoredh\x1eH\x00R\brestored\x12\xca\x01\n" +
@@ -17114,16 +17115,16 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"MergedHookh\x15H\x00R\bunmerged\x12\xbc\x01\n" +
 	"\x06banned\x18G \x01(\v2\x13.parley.conv.BannedB\x8c\x01\x8a\xb5\x18\x87\x01\b\x03\x12<The customer was banned, or with `lifted` the ban has ended.J\x13conversation.bannedZ.Its customer was banned, or the ban has ended.h\x17H\x00R\x06banned\x12\xff\x01\n" +
 	"\bkind_set\x18n \x01(\v2\x14.parley.conv.KindSetB\xcb\x01\x8a\xb5\x18\xc6\x01\b\x03\x12WThe conversation has become a ticket, which is answered by e-mail, or a live one again.\"\rpublicKindSet8\x01J\x15conversation.kind_setZ5It has become a ticket, or a live conversation again.h\x13r\bkind_setH\x00R\akindSet\x12\x92\x01\n" +
-	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedBS\x8a\xb5\x18O\b\x03\x12KUnread replies will be sent by e-mail at `until`. Without it they will not.H\x00R\vmailPlanned\x12\xb5\x01\n" +
-	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x8b\x01\x8a\xb5\x18\x86\x01\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\x13requestedByCustomerH\x00R\x04mail\x12\xb4\x02\n" +
-	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryB\xfd\x01\x8a\xb5\x18\xf8\x01\b\x04\x12SA reply in a messaging channel has another state. Without this event it is pending.J\x10message.deliveryR\x0fchangesDeliveryZzA reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again.h\x05H\x00R\bdelivery\x12\xa5\x01\n" +
+	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedBS\x8a\xb5\x18O\b\x03\x12KUnread replies will be sent by e-mail at `until`. Without it they will not.H\x00R\vmailPlanned\x12\xad\x01\n" +
+	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x83\x01\x8a\xb5\x18\x7f\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\fb.ByCustomerH\x00R\x04mail\x12\xb1\x02\n" +
+	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryB\xfa\x01\x8a\xb5\x18\xf5\x01\b\x04\x12SA reply in a messaging channel has another state. Without this event it is pending.J\x10message.deliveryR\f!b.OnlyClaimZzA reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again.h\x05H\x00R\bdelivery\x12\xa5\x01\n" +
 	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalBf\x8a\xb5\x18b\b\x04\x12^The e-mail that has become these messages is stored as it arrived. `original_mail` returns it.H\x00R\foriginalKept\x12\x95\x01\n" +
 	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkBh\x8a\xb5\x18d\b\x03\x12XA ticket was created from the conversation, or a linked conversation has another status.\"\x06linkedH\x00R\x06linked\x121\n" +
 	"\bnot_held\x18\x11 \x01(\v2\x14.parley.conv.NotHeldH\x00R\anotHeld\x127\n" +
 	"\n" +
 	"owner_lost\x18\x13 \x01(\v2\x16.parley.conv.OwnerLostH\x00R\townerLost\x12I\n" +
 	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedB\x06\x8a\xb5\x18\x02\b\x04H\x00R\fsilenceTimed\x12\x8f\x02\n" +
-	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedB\xc8\x01\x8a\xb5\x18\xc3\x01\b\x04J\x13conversation.unreadR\bisUnreadZ\x96\x01The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it.b\x05Emptyh\x06H\x00R\runreadChecked\x129\n" +
+	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedB\xc8\x01\x8a\xb5\x18\xc3\x01\b\x04J\x13conversation.unreadR\bb.UnreadZ\x96\x01The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it.b\x05Emptyh\x06H\x00R\runreadChecked\x129\n" +
 	"\amerging\x18\xc4\x13 \x01(\v2\x14.parley.conv.MergingB\x06\x8a\xb5\x18\x02\b\x06H\x00R\amerging\x12B\n" +
 	"\fmerge_failed\x18\xc5\x13 \x01(\v2\x14.parley.conv.MergingB\x06\x8a\xb5\x18\x02\b\x06H\x00R\vmergeFailed\x12J\n" +
 	"\x0esource_updated\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceB\x06\x8a\xb5\x18\x02\b\x06H\x00R\rsourceUpdated\x12T\n" +

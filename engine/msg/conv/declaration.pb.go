@@ -24,7 +24,7 @@ const (
 
 // Declaration describes a field of Event. service/wire/genfields generates switches and tables from
 // it, which call functions that are written by hand: see "Add an event" in
-// docs/internals/development.md. A field that ends in _if or _unless names a condition.
+// docs/internals/development.md. A field that ends in _if is a Go expression about b, the message.
 type Declaration struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Since         uint32                 `protobuf:"varint,1,opt,name=since,proto3" json:"since,omitempty"`                                   // the cluster version that brings the event; 0 = the first
@@ -36,12 +36,12 @@ type Declaration struct {
 	Public        bool                   `protobuf:"varint,7,opt,name=public,proto3" json:"public,omitempty"`                                 // customers get the event
 	PublicIf      string                 `protobuf:"bytes,8,opt,name=public_if,json=publicIf,proto3" json:"public_if,omitempty"`              // in engine/conversation
 	Hook          string                 `protobuf:"bytes,9,opt,name=hook,proto3" json:"hook,omitempty"`                                      // the type for webhooks; without it, they do not get the event
-	HookIf        string                 `protobuf:"bytes,10,opt,name=hook_if,json=hookIf,proto3" json:"hook_if,omitempty"`                   // in engine/webhook
+	HookIf        string                 `protobuf:"bytes,10,opt,name=hook_if,json=hookIf,proto3" json:"hook_if,omitempty"`                   // in engine/webhook; default: agents_if
 	HookDoc       string                 `protobuf:"bytes,11,opt,name=hook_doc,json=hookDoc,proto3" json:"hook_doc,omitempty"`                // default: doc
 	HookBody      string                 `protobuf:"bytes,12,opt,name=hook_body,json=hookBody,proto3" json:"hook_body,omitempty"`             // the type in gateway/protocol, if wire.convData replaces the body
 	HookRow       uint32                 `protobuf:"varint,13,opt,name=hook_row,json=hookRow,proto3" json:"hook_row,omitempty"`               // the position in protocol.Hooks; 0 = after those that have one
 	Archived      []string               `protobuf:"bytes,14,rep,name=archived,proto3" json:"archived,omitempty"`                             // its types in exports; the first is the default
-	ImportUnless  string                 `protobuf:"bytes,15,opt,name=import_unless,json=importUnless,proto3" json:"import_unless,omitempty"` // a method of wire.archiveReader
+	ImportUnless  string                 `protobuf:"bytes,15,opt,name=import_unless,json=importUnless,proto3" json:"import_unless,omitempty"` // a condition, which is a method of wire.archiveReader
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

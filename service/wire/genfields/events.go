@@ -9,6 +9,7 @@ import (
 	"go/types"
 	"math"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"text/template"
@@ -28,12 +29,20 @@ type event struct {
 	Type, Value string // in a type switch: *conv.Event_RatingRequest and b.RatingRequest
 }
 
+var messageInCondition = regexp.MustCompile(`\bb\b`)
+
+// Holds returns a condition of the declaration as it stands in a type switch.
+func (e event) Holds(condition string) string {
+	return messageInCondition.ReplaceAllString(condition, e.Value)
+}
+
 func declaredEvents() (all []event) {
 	fields := (&conv.Event{}).ProtoReflect().Descriptor().Fields()
 	for i := range fields.Len() {
 		field := string(fields.Get(i).Name())
 		d := &conv.Declaration{Name: field}
 		proto.Merge(d, proto.GetExtension(fields.Get(i).Options(), conv.E_Declare).(proto.Message))
+		d.HookIf = cmp.Or(d.HookIf, d.AgentsIf)
 		for kind := d; kind != nil; kind = kind.Otherwise {
 			kind.Body = cmp.Or(kind.Body, lower(kind.Name)+"Body")
 		}
