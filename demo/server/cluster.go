@@ -19,6 +19,7 @@ import (
 
 	"parley/cluster/rebalancer"
 	"parley/demo"
+	"parley/internal/freeport"
 	"parley/node/admin"
 	"parley/node/datadir"
 	"parley/node/keystore"
@@ -134,28 +135,20 @@ func (c *Cluster) Start(ctx context.Context) error {
 	if len(back) == 0 {
 		back, fresh = fresh[:1], fresh[1:]
 	}
-	if err := chooseGossip(back); err != nil {
-		return err
+	for _, n := range back { // so that they find each other while all are starting
+		port, lock, err := freeport.Reserve()
+		if err != nil {
+			return err
+		}
+		defer lock.Close()
+		n.mu.Lock()
+		n.mu.at.Gossip = "127.0.0.1:" + strconv.Itoa(port)
+		n.mu.Unlock()
 	}
 	if err := c.startTogether(ctx, back); err != nil {
 		return err
 	}
 	return c.startTogether(ctx, fresh)
-}
-
-// chooseGossip chooses the gossip addresses of the nodes, so that they find each other while all are starting.
-func chooseGossip(nodes []*process) error {
-	for _, n := range nodes {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return err
-		}
-		defer l.Close() // only when all are chosen, so that they differ
-		n.mu.Lock()
-		n.mu.at.Gossip = l.Addr().String()
-		n.mu.Unlock()
-	}
-	return nil
 }
 
 func (c *Cluster) startTogether(ctx context.Context, nodes []*process) error {

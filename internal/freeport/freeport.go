@@ -1,4 +1,4 @@
-// Package freeport chooses ports for the servers of tests and benchmarks.
+// Package freeport chooses ports for the servers of tests, benchmarks and the demo.
 //
 // Port 0 is simpler, but the kernel can give the same port to another socket before a server has
 // started, or while it restarts. web/e2e/lib/ports.mjs follows the same scheme.

@@ -33,7 +33,7 @@ var providers = map[string]string{
 	"examples/":                         "programs that talk to a real server from outside",
 	"gateway/protocol/settings/":        "generator that make gen runs; nothing imports it",
 	"demo/server/folder.go":             "examines the data folder of the machine before the demo's nodes start",
-	"internal/freeport/":                "chooses real ports for tests and benchmarks",
+	"internal/freeport/":                "chooses real ports for tests, benchmarks and the demo",
 	"internal/heap/huge_linux.go":       "reads how the memory of the process is mapped",
 	"internal/objectstore/transport.go": "sets the deadlines of real sockets",
 	"cmd/parley/internal/moving/":       "talks to real servers from outside, and keeps exports in folders of the machine",
