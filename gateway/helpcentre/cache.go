@@ -3,8 +3,9 @@ package helpcentre
 import (
 	"crypto/sha256"
 	"fmt"
-	"sync"
 	"time"
+
+	"parley/internal/cache"
 )
 
 const (
@@ -30,33 +31,4 @@ func newRenderedPage(body []byte) *renderedPage {
 	return &renderedPage{body: body, etag: fmt.Sprintf(`"%x"`, sum[:12])}
 }
 
-// pageCache keeps public pages. All of them are removed together: when they are too old or too many, and when the version changes.
-type pageCache struct {
-	mu struct {
-		sync.Mutex
-		pages   map[request]*renderedPage
-		version pageVersion
-		since   time.Time
-		bytes   int
-	}
-}
-
-// get returns nil if the page is not kept.
-func (c *pageCache) get(k request, v pageVersion, now time.Time) *renderedPage {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if v != c.mu.version || now.Sub(c.mu.since) >= pagesFor || c.mu.bytes >= pageCacheBytes {
-		c.mu.pages, c.mu.version, c.mu.since, c.mu.bytes = map[request]*renderedPage{}, v, now, 0
-	}
-	return c.mu.pages[k]
-}
-
-// put keeps a page that get has missed, unless the version has changed since.
-func (c *pageCache) put(k request, v pageVersion, p *renderedPage) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if v == c.mu.version {
-		c.mu.pages[k] = p
-		c.mu.bytes += pageOverhead + k.size() + cap(p.body)
-	}
-}
+type pageCache = cache.Cache[request, pageVersion, *renderedPage]

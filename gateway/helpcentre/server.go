@@ -42,7 +42,7 @@ type server struct {
 // Register adds the routes below /articles/ and /rate/.
 // perMinute limits the requests of one address.
 func Register(mux *http.ServeMux, svc *articles.Service, perMinute int, r prometheus.Registerer) {
-	s := &server{svc: svc}
+	s := &server{svc: svc, cache: pageCache{MaxAge: pagesFor, MaxCost: pageCacheBytes}}
 	s.answers = promauto.With(r).NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_public_pages_total",
 		Help: "Requests for public pages of articles and ratings by how they ended: " +
@@ -143,7 +143,7 @@ func (s *server) load(
 	ctx context.Context, from netip.Addr, req request,
 ) (page *renderedPage, result string, err *protocol.Error) {
 	result = "cached"
-	page = s.cache.get(req, s.version(), s.svc.Now())
+	page = s.cache.Get(req, s.version(), s.svc.Now())
 	if page != nil {
 		return page, result, nil
 	}
@@ -151,14 +151,14 @@ func (s *server) load(
 	defer cancel()
 	refused := s.svc.InTurn(ctx, from.As16(), func(ctx context.Context) {
 		version := s.version()
-		page = s.cache.get(req, version, s.svc.Now())
+		page = s.cache.Get(req, version, s.svc.Now())
 		if page != nil { // another request has rendered it meanwhile
 			return
 		}
 		page, err = render(ctx, s.svc.Env, req)
 		result = "rendered"
 		if err == nil {
-			s.cache.put(req, version, page)
+			s.cache.Add(req, version, page, pageOverhead+req.size()+cap(page.body))
 		}
 	})
 	return page, result, cmp.Or(refused, err)

@@ -20,7 +20,9 @@ type Service struct {
 }
 
 // New returns a Service.
-func New(env *service.Env, pictures Pictures) *Service { return &Service{Env: env, Pictures: pictures} }
+func New(env *service.Env, pictures Pictures) *Service {
+	return &Service{Env: env, Pictures: pictures, publicPictures: pictureCache{MaxAge: publicPicturesTTL}}
+}
 
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {

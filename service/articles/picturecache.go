@@ -6,6 +6,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/cache"
 )
 
 const (
@@ -24,38 +25,21 @@ type pictureLookup func() ([32]byte, *protocol.Error)
 
 // pictureCache remembers which pictures are public, so that their readers do not queue at the one
 // actor of the knowledge base. It keeps no failure, so the published articles bound its size.
-// Its zero value is ready to use.
-type pictureCache struct {
-	mu struct {
-		sync.Mutex
-		lookups map[publicPicture]pictureLookup // each runs once
-		changes uint64                          // ArticleChanges when lookups was emptied
-		expires time.Time
-	}
-}
+// Its version is ArticleChanges, and each of its lookups runs once.
+type pictureCache = cache.Cache[publicPicture, uint64, pictureLookup]
 
-// get returns the cached result of lookUp. Concurrent callers share one call.
-func (c *pictureCache) get(
-	p publicPicture, changes uint64, now time.Time, lookUp pictureLookup,
+// publicPictureHash returns the cached result of lookUp. Concurrent callers share one call.
+func (svc *Service) publicPictureHash(
+	p publicPicture, lookUp pictureLookup,
 ) ([32]byte, *protocol.Error) {
-	c.mu.Lock()
-	if changes > c.mu.changes || !now.Before(c.mu.expires) {
-		c.mu.lookups = map[publicPicture]pictureLookup{}
-		c.mu.changes = changes
-		c.mu.expires = now.Add(publicPicturesTTL)
+	changes := svc.ArticleChanges()
+	shared := svc.publicPictures.Get(p, changes, svc.Now())
+	if shared == nil {
+		shared = svc.publicPictures.Add(p, changes, sync.OnceValues(lookUp), 0)
 	}
-	shared, known := c.mu.lookups[p]
-	if !known {
-		shared = sync.OnceValues(lookUp)
-		c.mu.lookups[p] = shared
-	}
-	c.mu.Unlock()
-
 	hash, err := shared()
-	if err != nil && !known {
-		c.mu.Lock()
-		delete(c.mu.lookups, p)
-		c.mu.Unlock()
+	if err != nil {
+		svc.publicPictures.Remove(p)
 	}
 	return hash, err
 }

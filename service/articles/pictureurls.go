@@ -93,5 +93,5 @@ func (svc *Service) PictureAt(ctx context.Context, article, name, token string) 
 		return svc.pictureHash(ctx, get)
 	}
 	picture := publicPicture{article: id.FromBytes(get.Article), name: name}
-	return svc.publicPictures.get(picture, svc.ArticleChanges(), svc.Now(), lookUp)
+	return svc.publicPictureHash(picture, lookUp)
 }

@@ -22,6 +22,8 @@ type model struct {
 	work    signal  // wakes the indexer
 	batches batcher // only the indexer uses it
 
+	questions questionCache
+
 	mu struct {
 		sync.Mutex
 		space         *space // nil until the server has answered
@@ -33,7 +35,6 @@ type model struct {
 		listed        bool // the knowledge base has said which articles it has
 		built         bool // each article has had its turn since the space was made
 
-		questions questionCache
 		asking    int              // the requests for questions that are under way
 		failures  int              // of questions in a row
 		down      bool             // no question is sent until the indexer has got an answer in time
@@ -50,6 +51,7 @@ func startModel(ctx context.Context, o *Options, server openai.Model, old *model
 	m := &model{Options: o, server: server, work: make(signal, 1)}
 	m.ctx, m.stop = context.WithCancel(ctx)
 	m.batches = batcher{size: batchTexts, send: m.embedBatch}
+	m.questions = questionCache{MaxAge: cachedFor, MaxCost: maxCached}
 	m.mu.entries = map[id.ID]*entry{}
 	m.mu.stale = map[id.ID]uint64{}
 	m.mu.refused = map[id.ID]bool{}
@@ -130,7 +132,6 @@ func (m *model) dropVectorsLocked() {
 	clear(m.mu.entries)
 	m.mu.space = nil
 	m.mu.built = false
-	m.mu.questions = questionCache{}
 }
 
 func (m *model) status() protocol.EmbeddingsStatus {

@@ -9,6 +9,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/msg/art"
+	"parley/internal/cache"
 	"parley/internal/cpushare"
 )
 
@@ -33,11 +34,8 @@ type question struct {
 	vector packed
 }
 
-// questionCache has the recent questions by the hashes of their texts. It is emptied as a whole.
-type questionCache struct {
-	byHash map[[sha256.Size]byte]*question
-	since  time.Time
-}
+// questionCache has the recent questions of a space by the hashes of their texts.
+type questionCache = cache.Cache[[sha256.Size]byte, *space, *question]
 
 // search returns the nearest of the readable articles, and one of the results.
 func (m *model) search(
@@ -94,18 +92,15 @@ func (m *model) ask(text string, wait time.Duration) *question {
 	if m.slowerThanLocked(wait) {
 		return nil
 	}
-	cache := &m.mu.questions
-	if len(cache.byHash) >= maxCached || now.Sub(cache.since) >= cachedFor {
-		*cache = questionCache{byHash: map[[sha256.Size]byte]*question{}, since: now}
-	}
-	if known := cache.byHash[hash]; known != nil {
+	known := m.questions.Get(hash, m.mu.space, now)
+	if known != nil {
 		return known
 	}
 	if m.mu.asking >= maxAsking || len(m.mu.entries) == 0 {
 		return nil
 	}
 	q := &question{space: m.mu.space, done: make(chan struct{})}
-	cache.byHash[hash] = q
+	m.questions.Add(hash, q.space, q, 1)
 	m.mu.asking++
 	m.running.Go(func() {
 		m.request(q, text)
@@ -113,7 +108,7 @@ func (m *model) ask(text string, wait time.Duration) *question {
 		defer m.mu.Unlock()
 		m.mu.asking--
 		if q.result != ResultOK {
-			delete(m.mu.questions.byHash, hash)
+			m.questions.Remove(hash)
 		}
 	})
 	return q
