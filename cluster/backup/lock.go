@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"parley/internal/lease"
 	"parley/internal/objectstore"
 )
 
@@ -33,8 +33,7 @@ var (
 type Lock struct {
 	d       Destination
 	key     string
-	now     func() time.Time
-	until   atomic.Int64 // the end of the lease, in Unix nanoseconds
+	lease   lease.Lease
 	stop    context.CancelFunc
 	renewer sync.WaitGroup
 }
@@ -47,11 +46,13 @@ func Acquire(ctx context.Context, d Destination, now func() time.Time, random io
 	if _, err := io.ReadFull(random, name[:]); err != nil {
 		return nil, fmt.Errorf("backup: random bytes: %w", err)
 	}
-	l := &Lock{d: d, key: fmt.Sprintf("%s/%x.lock", locksName, name), now: now}
+	l := &Lock{d: d, key: fmt.Sprintf("%s/%x.lock", locksName, name)}
+	l.lease.Length, l.lease.Now = lockLease, now
 	var renewing context.Context
 	renewing, l.stop = context.WithCancel(ctx)
-	if err := l.write(ctx); err != nil {
-		if l.stop(); ctx.Err() != nil { // the lock may have arrived
+	if err := l.lease.Take(ctx, l.write); err != nil {
+		l.stop()
+		if ctx.Err() != nil { // the lock may have arrived
 			l.Release()
 		}
 		return nil, err
@@ -60,17 +61,12 @@ func Acquire(ctx context.Context, d Destination, now func() time.Time, random io
 		l.Release()
 		return nil, err
 	}
-	l.renewer.Go(func() { l.renew(renewing) })
+	l.renewer.Go(func() { _ = l.lease.Keep(renewing, renewEvery, l.renew, ErrLockLost) }) // see held
 	return l, nil
 }
 
 func (l *Lock) write(ctx context.Context) error {
-	began := l.now()
-	err := l.d.Put(ctx, l.key, []byte("A backup is being written.\n"))
-	if err == nil {
-		l.until.Store(began.Add(lockLease).UnixNano())
-	}
-	return err
+	return l.d.Put(ctx, l.key, []byte("A backup is being written.\n"))
 }
 
 // checkOthers removes the locks that have expired. It compares only times of the destination, so clocks need not agree.
@@ -97,29 +93,20 @@ func (l *Lock) checkOthers(ctx context.Context) error {
 	return nil
 }
 
-func (l *Lock) renew(ctx context.Context) {
-	tick := time.NewTicker(renewEvery)
-	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
-		_, err := l.d.Get(ctx, l.key)
-		if errors.Is(err, fs.ErrNotExist) || l.held() != nil {
-			l.until.Store(0)
-			return
-		}
-		if err == nil {
-			_ = l.write(ctx) // the lease ends if this keeps failing
-		}
+func (l *Lock) renew(ctx context.Context) error {
+	_, err := l.d.Get(ctx, l.key)
+	if errors.Is(err, fs.ErrNotExist) || l.lease.Expired() {
+		return ErrLockLost
 	}
+	if err != nil {
+		return err
+	}
+	return l.write(ctx)
 }
 
 // held returns ErrLockLost when another process may have the lock.
 func (l *Lock) held() error {
-	if l.now().UnixNano() >= l.until.Load() {
+	if l.lease.Expired() {
 		return ErrLockLost
 	}
 	return nil

@@ -118,7 +118,7 @@ func (p *logPruning) pruneLog(ctx context.Context, log LogName, needed uint64) e
 	switch {
 	case needed > 0:
 		return p.trim(ctx, log, folders, min(needed, newest.seq)) // a shipper continues from the head of the newest
-	case !known && (newest.seq == 0 || p.lock.now().Sub(newest.at) < abandonedAfter):
+	case !known && (newest.seq == 0 || p.lock.lease.Now().Sub(newest.at) < abandonedAfter):
 		return nil
 	}
 	for _, folder := range folders {

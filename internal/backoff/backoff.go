@@ -1,5 +1,5 @@
-// Package backoff has the waits between repeated attempts. It runs no loop, because actors must not block, and schedule their next
-// attempt instead.
+// Package backoff has the waits between repeated attempts. An actor must not block, so it
+// takes only a Delay, and schedules its next attempt.
 package backoff
 
 import (
@@ -29,6 +29,22 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 		return true
 	case <-ctx.Done():
 		return false
+	}
+}
+
+// Retry calls send until it succeeds, ctx ends, or again refuses another attempt. Attempts count
+// from 1. The waits between them double from half a second to most.
+func Retry(
+	ctx context.Context, most time.Duration, send func() error, again func(attempt int, err error) bool,
+) error {
+	for attempt := 1; ; attempt++ {
+		err := send()
+		if err == nil || ctx.Err() != nil || !again(attempt, err) {
+			return err
+		}
+		if !Sleep(ctx, Delay(250*time.Millisecond, most, attempt)) {
+			return ctx.Err()
+		}
 	}
 }
 

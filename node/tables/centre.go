@@ -49,16 +49,13 @@ func mayPass(err error) bool {
 
 // retry calls send until it succeeds, or fails for good.
 func retry(ctx context.Context, o Options, send func() error) error {
-	for attempt := 1; ; attempt++ {
-		err := send()
-		if err == nil || !mayPass(err) || attempt == attempts || ctx.Err() != nil {
-			return err
+	return backoff.Retry(ctx, 15*time.Second, send, func(attempt int, err error) bool {
+		again := attempt < attempts && mayPass(err)
+		if again {
+			o.Logger.Info("a request for the tables is repeated", "err", err)
 		}
-		o.Logger.Info("a request for the tables is repeated", "err", err)
-		if !backoff.Sleep(ctx, backoff.Delay(250*time.Millisecond, 15*time.Second, attempt)) {
-			return ctx.Err()
-		}
-	}
+		return again
+	})
 }
 
 func exportTables(

@@ -1,14 +1,15 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
+	"parley/internal/lease"
 )
 
 // ErrLocked is returned while another run writes the tables of the same centre, to any destination.
@@ -18,19 +19,16 @@ var ErrLocked = errors.New("another run is writing the tables of this centre")
 var errLockExpired = errors.New("the centre was not reached in time to renew the lock of this run")
 
 const (
-	lease      = 30 * time.Second // how long the centre keeps a lock that is not renewed
-	renewEvery = lease / 6
+	lockLease  = 30 * time.Second // how long the centre keeps a lock that is not renewed
+	renewEvery = lockLease / 6
 )
 
 // lock is the right of one run to write. It is a Destination that refuses changes once the lease is over.
 type lock struct {
 	Destination
 	centre Centre
-	now    func() time.Time
 	run    string
-
-	// expires is in Unix milliseconds, because the monotonic clock stands still while a laptop sleeps.
-	expires atomic.Int64
+	lease  lease.Lease
 }
 
 // whileLocked calls write when no other run has the lock. It ends the context of write when the lock is lost.
@@ -39,13 +37,14 @@ func whileLocked(ctx context.Context, o Options, write func(context.Context, Des
 	if err != nil {
 		return err
 	}
-	l := &lock{Destination: o.To, centre: o.Centre, now: o.Now, run: run}
+	l := &lock{Destination: o.To, centre: o.Centre, run: run}
+	l.lease.Length, l.lease.Now = lockLease, o.Now
 	if err := l.await(ctx, o); err != nil {
 		return err
 	}
 	held, end := context.WithCancelCause(ctx)
 	var renewing sync.WaitGroup
-	renewing.Go(func() { end(l.keep(held)) })
+	renewing.Go(func() { end(cmp.Or(l.lease.Keep(held, renewEvery, l.renew, ErrLocked), errLockExpired)) })
 	err = write(held, l)
 	if err != nil && held.Err() != nil && ctx.Err() == nil {
 		err = context.Cause(held)
@@ -58,30 +57,28 @@ func whileLocked(ctx context.Context, o Options, write func(context.Context, Des
 	return err
 }
 
-// take asks the centre for the lock, and returns when the lease ends at the earliest. Errors: also ErrLocked.
-func (l *lock) take(ctx context.Context) (expires int64, _ error) {
-	expires = l.now().Add(lease).UnixMilli()
+// take asks the centre for the lock. Errors: also ErrLocked.
+func (l *lock) take(ctx context.Context) error {
 	ok, err := l.centre.Lock(ctx, protocol.LockTables{Run: l.run})
 	if err == nil && !ok.Locked {
-		err = ErrLocked
+		return ErrLocked
 	}
-	return expires, err
+	return err
 }
 
 // await waits for as long as the lock of a killed run lasts. A centre that cannot be reached is reported at once.
 func (l *lock) await(ctx context.Context, o Options) error {
 	for waited := time.Duration(0); ; waited += time.Second {
-		expires, err := l.take(ctx)
+		err := l.lease.Take(ctx, l.take)
 		_, refused := errors.AsType[*protocol.Error](err)
 		taken := errors.Is(err, ErrLocked)
 		switch {
 		case err == nil:
-			l.expires.Store(expires)
 			return nil
-		case waited > lease, !taken && !(refused && mayPass(err)):
+		case waited > lockLease, !taken && !(refused && mayPass(err)):
 			return err
 		case taken && waited == 0:
-			o.Logger.Info("another run is writing the tables, or was just killed", "waiting_up_to", lease)
+			o.Logger.Info("another run is writing the tables, or was just killed", "waiting_up_to", lockLease)
 		}
 		if !backoff.Sleep(ctx, time.Second) {
 			return ctx.Err()
@@ -89,29 +86,15 @@ func (l *lock) await(ctx context.Context, o Options) error {
 	}
 }
 
-// keep renews the lock until ctx ends or the lock is lost, and returns the reason.
-func (l *lock) keep(ctx context.Context) error {
-	for backoff.Sleep(ctx, renewEvery) {
-		request, cancel := context.WithTimeout(ctx, 2*renewEvery)
-		expires, err := l.take(request)
-		cancel()
-		switch {
-		case errors.Is(err, ErrLocked):
-			return err
-		case l.expired(): // also if the lock is free again: another run may have had it meanwhile
-			return errLockExpired
-		case err == nil:
-			l.expires.Store(expires)
-		}
-	}
-	return ctx.Err()
+func (l *lock) renew(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 2*renewEvery)
+	defer cancel()
+	return l.take(ctx)
 }
-
-func (l *lock) expired() bool { return l.now().UnixMilli() >= l.expires.Load() }
 
 // Put implements Destination.
 func (l *lock) Put(ctx context.Context, key string, data []byte) error {
-	if l.expired() {
+	if l.lease.Expired() {
 		return errLockExpired
 	}
 	return l.Destination.Put(ctx, key, data)
@@ -119,7 +102,7 @@ func (l *lock) Put(ctx context.Context, key string, data []byte) error {
 
 // Remove implements Destination.
 func (l *lock) Remove(ctx context.Context, key string) error {
-	if l.expired() {
+	if l.lease.Expired() {
 		return errLockExpired
 	}
 	return l.Destination.Remove(ctx, key)

@@ -31,7 +31,7 @@ func TestARunWritesOnlyWhileItHasTheLock(t *testing.T) {
 		{"a lost request", silent, 8 * time.Second, nil},
 		{"a centre that is cut off", unreachable, time.Hour, errLockExpired},
 		{"a centre that does not answer", silent, time.Hour, errLockExpired},
-		{"a lock that is free again after its lease", unreachable, lease - time.Second, errLockExpired},
+		{"a lock that is free again after its lease", unreachable, lockLease - time.Second, errLockExpired},
 		{"another run", taken, time.Hour, ErrLocked},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -47,7 +47,7 @@ func TestARunWritesOnlyWhileItHasTheLock(t *testing.T) {
 				Centre: centre, To: files, Now: time.Now, Rand: randtest.New(1), Logger: slog.New(slog.DiscardHandler),
 			}
 			err := whileLocked(t.Context(), o, func(ctx context.Context, to Destination) error {
-				time.Sleep(2*lease + time.Second)
+				time.Sleep(2*lockLease + time.Second)
 				return errors.Join(to.Put(ctx, "day", []byte("rows")), ctx.Err())
 			})
 			if written := files.contains("rows"); !errors.Is(err, tt.want) || written != (tt.want == nil) {

@@ -28,25 +28,23 @@ type Centre struct {
 // attempts limits how often a request is sent that keeps failing.
 const attempts = 8
 
+const maxRetryDelay = 64 * time.Second
+
 func retryDelay(attempt int) time.Duration {
-	return backoff.Delay(250*time.Millisecond, 64*time.Second, attempt)
+	return backoff.Delay(250*time.Millisecond, maxRetryDelay, attempt)
 }
 
 // call sends a command that can be repeated, until the centre itself has answered in full. A proxy may answer in its place.
 func (c *Centre) call(ctx context.Context, command string, body, ok any) error {
-	for attempt := 1; ; attempt++ {
-		err := c.callOnce(ctx, command, body, ok)
+	send := func() error { return c.callOnce(ctx, command, body, ok) }
+	return backoff.Retry(ctx, maxRetryDelay, send, func(attempt int, err error) bool {
 		refusal, refused := errors.AsType[*client.Error](err)
-		if again := err != nil && !refused || refused && rowOf(refusal).Do == protocol.Retry; !again || attempt == attempts {
-			return err
-		}
-		if !backoff.Sleep(ctx, retryDelay(attempt)) {
-			return ctx.Err()
-		}
-		if c.Log != nil {
+		again := attempt < attempts && (!refused || rowOf(refusal).Do == protocol.Retry)
+		if again && c.Log != nil {
 			fmt.Fprintf(c.Log, "trying again after: %.200s\n", strings.Join(strings.Fields(err.Error()), " "))
 		}
-	}
+		return again
+	})
 }
 
 // callOnce repeats a command only after the rate limit has kept it from running.
