@@ -1,6 +1,10 @@
-package service
+package service_test
 
-import "testing"
+import (
+	"testing"
+
+	"parley/service"
+)
 
 func TestSecretsAreRemovedFromAddresses(t *testing.T) {
 	for address, want := range map[string]string{
@@ -15,7 +19,7 @@ func TestSecretsAreRemovedFromAddresses(t *testing.T) {
 		"/tents?%zz=1":                                               "/tents?%zz=",
 		"":                                                           "",
 	} {
-		if got := WithoutSecrets(address); got != want {
+		if got := service.WithoutSecrets(address); got != want {
 			t.Errorf("%s: %s, want %s", address, got, want)
 		}
 	}
@@ -34,7 +38,7 @@ func TestOnlyARouteIsKeptOfAFragment(t *testing.T) {
 		"#access_token=a/b":        "",
 		"#/access_token=a&state=b": "",
 	} {
-		if got := WithoutAnchor(page + fragment); got != page+want {
+		if got := service.WithoutAnchor(page + fragment); got != page+want {
 			t.Errorf("%s: %s, want %s", fragment, got, page+want)
 		}
 	}

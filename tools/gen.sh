@@ -10,7 +10,7 @@ tools/node_modules/.bin/buf generate
 # genfields imports this package, which may not compile with tables that are out of date.
 go run -overlay <(echo '{"Replace": {"gateway/protocol/events_gen.go": ""}}') ./service/wire/genfields
 go run ./gateway/protocol/settings
-go test ./gateway/protocol -run TestTablesOfThePage -update
+go test ./service/commands -run TestTablesOfThePage -update
 go test ./service -run TestPermissionsOfThePage -update
 go test ./node -run TestMetricsPage -update
 tools/gen-api.sh

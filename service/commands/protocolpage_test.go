@@ -1,4 +1,4 @@
-package protocol_test
+package commands_test
 
 import (
 	"encoding/json"
@@ -18,10 +18,10 @@ import (
 	"parley/service/commands"
 )
 
-// update rewrites the tables of PROTOCOL.md: go test ./gateway/protocol -run Tables -update
+// update rewrites the tables of PROTOCOL.md. make gen passes it.
 var update = flag.Bool("update", false, "rewrite the generated tables of PROTOCOL.md")
 
-const page = "PROTOCOL.md"
+const page = "../../gateway/protocol/PROTOCOL.md"
 
 func read(t *testing.T) string {
 	t.Helper()
