@@ -22,6 +22,16 @@ npm_packages() {
 # With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
 GOFLAGS=$(go env GOFLAGS)
 [[ $GOFLAGS == *-trimpath* ]] || GOFLAGS="${GOFLAGS:+$GOFLAGS }-trimpath"
+# Compiling takes longer than the tests. It takes half the CPU without inlining, debug information and the compiler's own
+# garbage collection. Packages keep inlining where a test of allocations depends on it. $optimised, as a later flag,
+# brings back the code of a release.
+optimised=-gcflags=all=
+if [[ $GOFLAGS != *-toolexec* ]]; then
+  GOFLAGS+=" '-toolexec=env GOGC=off GOMEMLIMIT=1500MiB' '-gcflags=all=-l -dwarf=false'"
+  for inlined in std golang.org/x/net/html/... parley/actors/stages parley/service/tracing; do
+    GOFLAGS+=" -gcflags=$inlined=-dwarf=false"
+  done
+fi
 export GOFLAGS
 export PATH=$PWD/bin/programs:$PATH # from tools/setup.sh
 
@@ -100,6 +110,6 @@ race_in_ci="actors|cluster|gateway|node\$|$api_tests"
 go_race() {
   local unchecked='-gcflags=parley/...=-d=checkptr=0 -gcflags=github.com/cockroachdb/...=-d=checkptr=0' # parley inlines Pebble
   CGO_ENABLED=1 GORACE='halt_on_error=1 atexit_sleep_ms=0' RAPID_CHECKS=10 \
-    GOFLAGS="$GOFLAGS $unchecked" \
+    GOFLAGS="$GOFLAGS $optimised $unchecked" \
     go_test -race -cpu 1 "$@"
 }

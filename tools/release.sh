@@ -59,7 +59,7 @@ for system in "${systems[@]}"; do
   folder=release/build/parley-$version-$os-$arch
   program=$folder/parley
   [ "$os" != windows ] || program+=.exe
-  GOOS=$os GOARCH=$arch go build -pgo=cmd/parley/release.pgo -ldflags "-s -w -X main.version=$version -X main.commit=$(git rev-parse HEAD)" -o "$program" ./cmd/parley
+  GOOS=$os GOARCH=$arch go build "$optimised" -pgo=cmd/parley/release.pgo -ldflags "-s -w -X main.version=$version -X main.commit=$(git rev-parse HEAD)" -o "$program" ./cmd/parley
   cp LICENSE NOTICE CHANGELOG.md README.md "$folder"
   GOOS=$os GOARCH=$arch licences >"$folder/THIRD_PARTY"
   packed -C release/build -czf "release/${folder##*/}.tar.gz" "${folder##*/}"
