@@ -23,7 +23,7 @@ export class Conversations {
   #opened = new RefCounts<string>();
   /** Those of #opened whose `open` was answered on this connection. */
   #confirmed = new Set<string>();
-  #asking = new Set<string>();
+  #asking = new Map<string, Promise<Row | undefined>>();
 
   /** self: the agent's id. */
   constructor(connection: Connection, lane: Lane, store: Store, self: string) {
@@ -59,11 +59,16 @@ export class Conversations {
 
   /**
    * Fetches a row that no push has brought, or removes one that does not exist any more. With `call` it tries again
-   * while the server is busy, as it is when a page asks for many rows at once. Errors: Refusal.
+   * while the server is busy, as it is when a page asks for many rows at once. Callers share a request that is under
+   * way. Errors: Refusal.
    */
-  async view(conv: string, send: 'request' | 'call' = 'request'): Promise<Row | undefined> {
-    if (this.#asking.has(conv)) return undefined;
-    this.#asking.add(conv);
+  view(conv: string, send: 'request' | 'call' = 'request'): Promise<Row | undefined> {
+    const row = this.#asking.get(conv) ?? this.#fetchRow(conv, send).finally(() => this.#asking.delete(conv));
+    this.#asking.set(conv, row);
+    return row;
+  }
+
+  async #fetchRow(conv: string, send: 'request' | 'call'): Promise<Row | undefined> {
     try {
       const { row } = await this.#connection[send]('view', { conv });
       this.row(row);
@@ -74,8 +79,6 @@ export class Conversations {
         this.#store.put('notFound', conv, true);
       }
       throw error;
-    } finally {
-      this.#asking.delete(conv);
     }
   }
 

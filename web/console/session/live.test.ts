@@ -55,8 +55,10 @@ test('the row of a done conversation is asked for again if the server is busy', 
   await vi.waitFor(() => expect(peer.of('view')).toHaveLength(1), 5_000);
   peer.refuse(peer.of('view')[0]!, 'busy');
   await settle();
+  const meanwhile = live.view('cnv_1');
   await world.pass(2_000);
   await answer('view', { row: row(1, { status: 'resolved' }) });
+  expect((await meanwhile)?.conv).toBe('cnv_1');
   expect([peer.of('view').length, live.store.state.rows.has('cnv_1')]).toEqual([2, true]);
 });
 
