@@ -1,4 +1,4 @@
-package meaning_test
+package articles_test
 
 import (
 	"bytes"
