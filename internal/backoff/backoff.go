@@ -33,16 +33,17 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 }
 
 // Retry calls send until it succeeds, ctx ends, or again refuses another attempt. Attempts count
-// from 1. The waits between them double from half a second to most.
+// from 1, and delay returns the wait after one.
 func Retry(
-	ctx context.Context, most time.Duration, send func() error, again func(attempt int, err error) bool,
+	ctx context.Context, delay func(attempt int) time.Duration, send func() error,
+	again func(attempt int, err error) bool,
 ) error {
 	for attempt := 1; ; attempt++ {
 		err := send()
 		if err == nil || ctx.Err() != nil || !again(attempt, err) {
 			return err
 		}
-		if !Sleep(ctx, Delay(250*time.Millisecond, most, attempt)) {
+		if !Sleep(ctx, delay(attempt)) {
 			return ctx.Err()
 		}
 	}

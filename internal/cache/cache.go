@@ -38,7 +38,7 @@ func (c *Cache[Key, Version, Value]) Get(key Key, version Version, now time.Time
 func (c *Cache[Key, Version, Value]) Add(key Key, version Version, value Value, cost int) Value {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if version != c.mu.version {
+	if version != c.mu.version || c.mu.values == nil {
 		return value
 	}
 	known, found := c.mu.values[key]

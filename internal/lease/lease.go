@@ -42,6 +42,7 @@ func (l *Lease) Keep(
 			l.end.Store(0)
 			return err
 		case l.Expired(): // also if the lock is free again: another process may have had it meanwhile
+			l.end.Store(0) // a clock that is set back must not renew it
 			return nil
 		case err == nil:
 			l.end.Store(end.UnixNano())

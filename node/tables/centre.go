@@ -49,7 +49,8 @@ func mayPass(err error) bool {
 
 // retry calls send until it succeeds, or fails for good.
 func retry(ctx context.Context, o Options, send func() error) error {
-	return backoff.Retry(ctx, 15*time.Second, send, func(attempt int, err error) bool {
+	delay := func(attempt int) time.Duration { return backoff.Delay(250*time.Millisecond, 15*time.Second, attempt) }
+	return backoff.Retry(ctx, delay, send, func(attempt int, err error) bool {
 		again := attempt < attempts && mayPass(err)
 		if again {
 			o.Logger.Info("a request for the tables is repeated", "err", err)

@@ -28,16 +28,14 @@ type Centre struct {
 // attempts limits how often a request is sent that keeps failing.
 const attempts = 8
 
-const maxRetryDelay = 64 * time.Second
-
 func retryDelay(attempt int) time.Duration {
-	return backoff.Delay(250*time.Millisecond, maxRetryDelay, attempt)
+	return backoff.Delay(250*time.Millisecond, 64*time.Second, attempt)
 }
 
 // call sends a command that can be repeated, until the centre itself has answered in full. A proxy may answer in its place.
 func (c *Centre) call(ctx context.Context, command string, body, ok any) error {
 	send := func() error { return c.callOnce(ctx, command, body, ok) }
-	return backoff.Retry(ctx, maxRetryDelay, send, func(attempt int, err error) bool {
+	return backoff.Retry(ctx, retryDelay, send, func(attempt int, err error) bool {
 		refusal, refused := errors.AsType[*client.Error](err)
 		again := attempt < attempts && (!refused || rowOf(refusal).Do == protocol.Retry)
 		if again && c.Log != nil {
