@@ -1,7 +1,7 @@
 # Each target is one script or one command; the scripts say what they need and install it where they may.
 .PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench figures pgo fuzz sim faults mail repair privacy release ci
 
-# With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
+# With -trimpath, clones share their compiled packages.
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 build: ## bin/parley, optimised like a release

@@ -19,7 +19,7 @@ npm_packages() {
   echo "$want" >"$1/node_modules/.lock-sum"
 }
 
-# With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
+# With -trimpath, clones share their compiled packages.
 GOFLAGS=$(go env GOFLAGS)
 [[ $GOFLAGS == *-trimpath* ]] || GOFLAGS="${GOFLAGS:+$GOFLAGS }-trimpath"
 # Compiling takes longer than the tests. It takes half the CPU without inlining, debug information and the compiler's own
@@ -27,7 +27,7 @@ GOFLAGS=$(go env GOFLAGS)
 # brings back the code of a release.
 optimised=-gcflags=all=
 if [[ $GOFLAGS != *-toolexec* ]]; then
-  GOFLAGS+=" '-toolexec=env GOGC=off GOMEMLIMIT=1500MiB' '-gcflags=all=-l -dwarf=false'"
+  GOFLAGS+=" '-toolexec=env GOGC=off GOMEMLIMIT=768MiB' '-gcflags=all=-l -dwarf=false'"
   for inlined in std golang.org/x/net/html/... parley/actors/stages parley/service/tracing; do
     GOFLAGS+=" -gcflags=$inlined=-dwarf=false"
   done
