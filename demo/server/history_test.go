@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"context"
 	"crypto/rand"
 	"log/slog"
 	"testing"
@@ -40,9 +41,12 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	t.Cleanup(func() { must(n.Stop()) })
 	_, err = server.NewSite(o.Logger).Open(ctx, n, server.SiteOptions{History: true, Elapsed: func() time.Duration { return 0 }})
 	must(err)
+	// CatchUp does not wait for a shard that the reports have put off until the node had its configuration.
+	waiting, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
 	for _, index := range []string{"reports", "search", "audit"} {
-		if behind := n.Core().Feed.CatchUp(ctx, index); len(behind) > 0 {
-			t.Fatalf("%s lacks the shards %v", index, behind)
+		for len(n.Core().Feed.CatchUp(waiting, index)) > 0 {
+			must(waiting.Err())
 		}
 	}
 	url := n.Addresses().URL
