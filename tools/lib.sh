@@ -32,6 +32,8 @@ if [[ $GOFLAGS != *-toolexec* ]]; then
     GOFLAGS+=" -gcflags=$inlined=-dwarf=false"
   done
 fi
+# The tests of these levels count the allocations of a whole node.
+[ -z "${CI:-}${PARLEY_CI:-}" ] || GOFLAGS+=" $optimised"
 export GOFLAGS
 export PATH=$PWD/bin/programs:$PATH # from tools/setup.sh
 

@@ -4,10 +4,9 @@
 # one cannot be forgotten.
 set -uo pipefail
 cd "$(dirname "$0")/.."
+export NO_SKIPS=true PARLEY_CI=1
 . tools/lib.sh
 export CGO_ENABLED=0 # as in a release; it needs no C compiler, and links faster
-export NO_SKIPS=true PARLEY_CI=1
-GOFLAGS+=" $optimised"
 
 parts=(program chats packages cluster neighbours race-faults race-program race browser-1 browser-2 browser-3)
 commit=$(git rev-parse HEAD) || exit 1
