@@ -8,7 +8,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors"
 	"parley/engine/centre"
@@ -22,8 +25,11 @@ import (
 	"parley/integration/mail/intake"
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
-	"parley/node/app"
-	"parley/node/nodetest"
+	"parley/privacy/export"
+	"parley/service"
+	"parley/service/archive"
+	"parley/service/commands"
+	"parley/service/conversations"
 )
 
 const secret = "sixteen characters and more"
@@ -43,20 +49,23 @@ func in(t *testing.T, f func(t *testing.T, r *rig)) {
 	with(t, gatewaytest.Options{}, f)
 }
 
+// with does not use nodetest: tests replace the backend of the services, which a gateway would read meanwhile.
 func with(t *testing.T, o gatewaytest.Options, f func(t *testing.T, r *rig)) {
 	t.Helper()
-	nodetest.Bubble(t, func(t *testing.T) {
-		n := nodetest.Start(t, nodetest.Options{Node: o, App: func(o *app.Options) {
-			o.Limits.FileBytes, o.Limits.Text = 25<<20, 10_000
-			o.Limits.StartsHour = 1 // the limit of browsers must not refuse e-mails
-		}})
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		n := gatewaytest.Start(t, o)
 		n.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, &cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: &centre.Mailbox{
 			Id: gatewaytest.Inbox.Bytes(), Push: &centre.MailPush{Secret: secret},
 			Smtp: &centre.Smtp{Server: &centre.MailServer{Host: "mail.example", Security: centre.MailTLS}, From: "help@shop.example"},
 		}}})
-		store := n.App.Channels.Files.(*files.Store)
-		f(t, &rig{t: t, node: n.Node, store: store, Intake: intake.New(intake.Options{
-			Service: n.App.Channels, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: n.Registry,
+		store := &files.Store{Backend: n, Now: time.Now, Bytes: 25 << 20}
+		all := commands.New(&service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, commands.Options{
+			Conversations: conversations.Options{Files: store, StartsHour: 1}, // the limit of browsers must not refuse e-mails
+			Archive:       archive.Options{Exporter: export.Exporter{Backend: n}},
+		})
+		f(t, &rig{t: t, node: n, store: store, Intake: intake.New(intake.Options{
+			Service: all.Channels, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
 			Store: func(_ context.Context, c id.ID, by event.Author, f receive.File) (*conv.Attachment, error) {
 				return store.Attach(c, by, f.Name, f.Data)
 			},
