@@ -29,6 +29,7 @@ func TestChatsTools(t *testing.T) {
 	testlevel.Proof(t)
 	s := &toolShop{
 		keys: map[string]string{}, changes: map[string]string{}, pressed: map[string]bool{},
+		arrived: make(chan struct{}),
 		systems: &systems{
 			t: t, nodes: newNodes(t, 3, nil, "PARLEY_OUTGOING_ALLOW=127.0.0.1"),
 			dice: rand.New(rand.NewPCG(*seedFlag, 0)), replies: map[string]bool{},
@@ -43,10 +44,15 @@ func TestChatsTools(t *testing.T) {
 	for i := range convs {
 		customers.Go(func() { convs[i] = s.talk(i, &stop) })
 	}
-	const kills = 9
-	for n := range kills {
+	// The race detector leaves few calls. So a kill waits for one, and kills go on until one was cut.
+	kills := 0
+	for ; kills < 9 || kills < 30 && !s.hasCut(); kills++ {
 		wait(3 * time.Second)
-		victim := s.all[n%len(s.all)]
+		select {
+		case <-s.arrived:
+		case <-time.After(5 * time.Second):
+		}
+		victim := s.all[kills%len(s.all)]
 		victim.kill()
 		wait(2 * time.Second)
 		victim.start()
@@ -71,7 +77,8 @@ func TestChatsTools(t *testing.T) {
 // toolShop is the model and the shop of an assistant. Each call of the model names another order.
 type toolShop struct {
 	*systems
-	orders atomic.Int64
+	orders  atomic.Int64
+	arrived chan struct{} // gets a value for each change, if somebody waits
 
 	// Guarded by mu.
 	keys    map[string]string // by arguments
@@ -79,6 +86,12 @@ type toolShop struct {
 	pressed map[string]bool   // by arguments
 	first   string            // the arguments of the first change, which never gets a clear answer
 	cut     int               // requests whose node has not waited for the answer
+}
+
+func (s *toolShop) hasCut() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.cut > 0
 }
 
 func (s *toolShop) roll(n int) int {
@@ -156,6 +169,10 @@ func (s *toolShop) serveShop(w http.ResponseWriter, r *http.Request) {
 	s.first = cmp.Or(s.first, arguments)
 	unclear := arguments == s.first
 	s.mu.Unlock()
+	select {
+	case s.arrived <- struct{}{}:
+	default:
+	}
 	wait(time.Duration(s.roll(2000)) * time.Millisecond) // so that kills hit running calls
 	if r.Context().Err() != nil {
 		s.mu.Lock()
