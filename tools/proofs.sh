@@ -53,7 +53,7 @@ run_step() {
   local flags=(-count=1 -shuffle="$RAPID_SEED")
   case $1 in
     browser-*) CHROMIUM=$(browser) npm --prefix web run --silent e2e -- "proofs-${1#browser-}" ;;
-    race-commands) tests_of "$1" | PARLEY_CI='' go_race -parallel 2 "${flags[@]}" ;;
+    race-commands) tests_of "$1" | go_race -timeout 30m -parallel 2 "${flags[@]}" ;;
     race-nodes) tests_of "$1" | PARLEY_PROOFS=1 go_race -timeout 30m "${flags[@]}" ;;
     race*) tests_of "$1" | go_race "${flags[@]}" ;;
     program-nodes) tests_of "$1" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;

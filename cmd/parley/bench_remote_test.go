@@ -27,6 +27,7 @@ type borrowedCentre struct {
 }
 
 func startBorrowedCentre(t *testing.T) *borrowedCentre {
+	testlevel.CI(t)
 	n := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "")
 	token, err := fixture.Administrator(t.Context(), n.at.URL, n.at.AdminURL)
 	do(t, err)
@@ -93,7 +94,6 @@ func (c *borrowedCentre) begin(args ...string) (process *os.Process, wait func()
 const untimed = "thresholds: {routing: max < 1m, generator: max < 1m}\n"
 
 func TestScenariosLeaveACentreAsItWas(t *testing.T) {
-	testlevel.CI(t)
 	t.Parallel()
 	c := startBorrowedCentre(t)
 	for _, flags := range []string{

@@ -43,7 +43,7 @@ type siteNode struct {
 }
 
 func newBackedUpSite(t *testing.T, names ...string) *backedUpSite {
-	testlevel.Slow(t)
+	testlevel.CI(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux has many loopback addresses")
 	}
@@ -222,7 +222,6 @@ func TestALostNodeWaitsForItsRestore(t *testing.T) {
 }
 
 func TestALostSiteWaitsForItsRestoreFromS3(t *testing.T) {
-	testlevel.CI(t)
 	s := newBackedUpSite(t, "a", "b", "c")
 	s.useS3()
 	a := s.nodes[0]
@@ -253,7 +252,6 @@ func TestALostSiteWaitsForItsRestoreFromS3(t *testing.T) {
 }
 
 func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
-	testlevel.CI(t)
 	s := newBackedUpSite(t, "a")
 	a := s.nodes[0]
 	s.startAll(saysReady)
