@@ -22,14 +22,14 @@ npm_packages() {
 # With -trimpath, clones share their compiled packages.
 GOFLAGS=$(go env GOFLAGS)
 [[ $GOFLAGS == *-trimpath* ]] || GOFLAGS="${GOFLAGS:+$GOFLAGS }-trimpath"
-# Compiling takes longer than the tests. It takes half the CPU without inlining, debug information and the compiler's own
-# garbage collection. Packages keep inlining where a test of allocations depends on it. $optimised, as a later flag,
-# brings back the code of a release.
+# Compiling takes longer than the tests. It takes half the CPU without inlining, debug information, and the compiler's
+# own garbage collection and threads. Packages keep inlining where a test of allocations depends on it. $optimised, as a
+# later flag, brings back the code of a release.
 optimised=-gcflags=all=
 if [[ $GOFLAGS != *-toolexec* ]]; then
-  GOFLAGS+=" '-toolexec=env GOGC=off GOMEMLIMIT=768MiB' '-gcflags=all=-l -dwarf=false'"
+  GOFLAGS+=" '-toolexec=env GOGC=off GOMEMLIMIT=768MiB' '-gcflags=all=-l -dwarf=false -c=1'"
   for inlined in std golang.org/x/net/html/... parley/actors/stages parley/service/tracing; do
-    GOFLAGS+=" -gcflags=$inlined=-dwarf=false"
+    GOFLAGS+=" '-gcflags=$inlined=-dwarf=false -c=1'"
   done
 fi
 # The tests of these levels count the allocations of a whole node.
