@@ -112,7 +112,10 @@ func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protoc
 	if strings.HasPrefix(token, service.APITokenPrefix) {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn).Say("An API key works over REST only.")
 	}
-	conf, hash := a.parse(tokenPrefix, token)
+	conf, hash, err := a.parse(ctx, tokenPrefix, token)
+	if err != nil {
+		return service.Caller{}, err
+	}
 	if conf == nil || conf.Deactivated {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 	}
@@ -143,18 +146,25 @@ func (a *Auth) view(ctx context.Context, agent id.ID) (*agt.View, *protocol.Erro
 // parse reads an agent's secret: prefix, the agent's 32 hex digits, 43 characters of secret.
 // conf is nil if the text is malformed or the agent is unknown. hash is of the secret and of the
 // deactivations of conf. Callers go on with conf, because a newer one could have a further deactivation.
-func (a *Auth) parse(prefix, s string) (conf *centre.Agent, hash []byte) {
+// It may block. Errors: those of the backend.
+func (a *Auth) parse(ctx context.Context, prefix, s string) (conf *centre.Agent, hash []byte, _ *protocol.Error) {
 	rest, ok := strings.CutPrefix(s, prefix)
 	if !ok || len(rest) != 32+base.EncodedLen(secretLen) {
-		return nil, nil
+		return nil, nil, nil
 	}
 	agent, err := id.Parse(id.Agent, id.Agent.Prefix()+"_"+rest[:32])
 	secret, bad := base.DecodeString(rest[32:])
 	if err != nil || bad != nil || len(secret) != secretLen {
-		return nil, nil
+		return nil, nil, nil
 	}
 	conf = a.Backend.Config().Agent(agent)
-	return conf, hashOf(conf, secret)
+	if conf == nil || conf.Deactivated { // another node may just have created or activated the agent
+		if err := service.SyncConfig(ctx, a.Backend); err != nil {
+			return nil, nil, err
+		}
+		conf = a.Backend.Config().Agent(agent)
+	}
+	return conf, hashOf(conf, secret), nil
 }
 
 func hashOf(conf *centre.Agent, secret []byte) []byte {

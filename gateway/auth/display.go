@@ -12,7 +12,10 @@ import (
 
 // Display checks a link for wall displays. It returns the supervisor who made it. Errors: link_invalid, and those of the backend.
 func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (maker id.ID, err *protocol.Error) {
-	conf, secret := a.parseLink(link)
+	conf, secret, err := a.parseLink(ctx, link)
+	if err != nil {
+		return id.ID{}, err
+	}
 	if conf == nil || conf.Deactivated || !new(service.PersonOf(conf, a.Backend.Config())).Can(service.DisplayManage) {
 		return id.ID{}, protocol.NewError(protocol.LinkInvalid)
 	}

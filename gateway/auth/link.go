@@ -1,11 +1,13 @@
 package auth
 
 import (
+	"context"
 	"crypto/subtle"
 	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/gateway/protocol"
 	"parley/service/backend"
 )
 
@@ -36,15 +38,15 @@ func (a *Auth) Link(agent, key id.ID, invitation bool) (link string, hash []byte
 
 // parseLink is parse for the result of Link. It refuses a link whose key has ended, because the log has the key of its command, and so
 // whoever has a backup can derive the link.
-func (a *Auth) parseLink(link string) (conf *centre.Agent, hash []byte) {
-	conf, hash = a.parse(linkPrefix, link)
+func (a *Auth) parseLink(ctx context.Context, link string) (conf *centre.Agent, hash []byte, err *protocol.Error) {
+	conf, hash, err = a.parse(ctx, linkPrefix, link)
 	madeWith := func(k centre.SecretKey) bool {
 		return k.Version == 1 || hasMark(k, plainMark, link) || hasMark(k, invitationMark, link)
 	}
 	if conf == nil || !slices.ContainsFunc(backend.ValidSecretKeys(a.Backend, a.Now()), madeWith) {
-		return nil, nil
+		return nil, nil, err
 	}
-	return conf, hash
+	return conf, hash, nil
 }
 
 // isInvitation reports whether a link that was redeemed is an invitation.

@@ -137,7 +137,10 @@ func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.Reset
 	if wait := a.networks.wait(from, a.Now()); wait > 0 {
 		return protocol.NewError(protocol.RateLimited).After(wait)
 	}
-	conf, _ := a.parse(linkPrefix, b.Link)
+	conf, _, err := a.parse(ctx, linkPrefix, b.Link)
+	if err != nil {
+		return err
+	}
 	if conf == nil {
 		a.networks.failed(from, a.Now())
 		return protocol.NewError(protocol.LinkInvalid)

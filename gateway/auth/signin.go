@@ -62,7 +62,10 @@ func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK
 	if wait := a.networks.wait(from, now); wait > 0 {
 		return nil, protocol.NewError(protocol.RateLimited).After(wait)
 	}
-	conf, linkHash := a.parseLink(link)
+	conf, linkHash, err := a.parseLink(ctx, link)
+	if err != nil {
+		return nil, err
+	}
 	if conf == nil {
 		a.networks.failed(from, now)
 		a.failures.add(id.ID{}, from)
@@ -73,7 +76,7 @@ func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK
 	if bad != nil {
 		return nil, protocol.NewError(protocol.Internal)
 	}
-	err := a.ask(ctx, agent, try.key, &agt.Command{Body: &agt.Command_RedeemLink{
+	err = a.ask(ctx, agent, try.key, &agt.Command{Body: &agt.Command_RedeemLink{
 		RedeemLink: &agt.RedeemLink{Hash: linkHash, TokenHash: try.hash, ValidMs: a.TokenLife.Milliseconds(), Address: try.from}}})
 	switch {
 	case err == nil:

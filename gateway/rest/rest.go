@@ -240,7 +240,7 @@ func (a *API) caller(r *http.Request) (service.Caller, *protocol.Error) {
 	from, _ := session.AddressOf(r.RemoteAddr)
 	switch {
 	case strings.EqualFold(kind, "bearer") && strings.HasPrefix(value, service.APITokenPrefix):
-		caller, err := a.Accounts.Program(value)
+		caller, err := a.Accounts.Program(r.Context(), value)
 		caller.Address = from
 		return caller, err
 	case strings.EqualFold(kind, "bearer"):

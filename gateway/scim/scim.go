@@ -49,7 +49,7 @@ func Handler(svc *accounts.Service, rand io.Reader) http.Handler {
 		}()
 		w.Header().Set("Cache-Control", "no-store")
 		_, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
-		caller, err := svc.Program(token)
+		caller, err := svc.Program(r.Context(), token)
 		if err == nil {
 			err = caller.Needs(service.SignInManage)
 		}

@@ -34,7 +34,7 @@ type Client struct {
 func (c *Centre) WithToken(token string) *Client {
 	return &Client{Centre: c, app: c.App, authenticate: func(s *App) (service.Caller, *protocol.Error) {
 		if strings.HasPrefix(token, service.APITokenPrefix) {
-			return s.Accounts.Program(token)
+			return s.Accounts.Program(c.T.Context(), token)
 		}
 		return s.Auth.Token(c.T.Context(), token)
 	}}

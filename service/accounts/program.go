@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -18,14 +19,21 @@ import (
 	"parley/service"
 )
 
-// Program authenticates a program by the token of its API key. It reads only the node's copy of the configuration, which follows
-// every change, and does not block. Errors: not_signed_in, with the reason if the token was valid once.
-func (svc *Service) Program(token string) (service.Caller, *protocol.Error) {
+// Program authenticates a program by the token of its API key. It blocks only if this node does not know the token.
+// Errors: not_signed_in, with the reason if the token was valid once, and those of the backend.
+func (svc *Service) Program(ctx context.Context, token string) (service.Caller, *protocol.Error) {
 	rest := strings.TrimPrefix(token, service.APITokenPrefix)
-	i, _ := id.Parse(id.APIKey, id.APIKey.Prefix()+"_"+rest[:min(len(rest), hex.EncodedLen(len(id.ID{})))])
-	k, refused := svc.Backend.Config().APIKeys[i], protocol.NewError(protocol.NotSignedIn)
+	i, malformed := id.Parse(id.APIKey, id.APIKey.Prefix()+"_"+rest[:min(len(rest), hex.EncodedLen(len(id.ID{})))])
+	k := svc.keyOf(i, token)
+	if k == nil && malformed == nil { // another node may just have issued the token
+		if err := service.SyncConfig(ctx, svc.Backend); err != nil {
+			return service.Caller{}, err
+		}
+		k = svc.keyOf(i, token)
+	}
+	refused := protocol.NewError(protocol.NotSignedIn)
 	switch {
-	case k == nil || subtle.ConstantTimeCompare([]byte(k.TokenHash), []byte(service.TokenHash(token))) != 1:
+	case k == nil:
 		return service.Caller{}, refused.Say("This API key is not known. Check that the whole token was copied.")
 	case !k.Valid():
 		return service.Caller{}, refused.With("reason", "revoked").Say("This API key was revoked.")
@@ -34,6 +42,15 @@ func (svc *Service) Program(token string) (service.Caller, *protocol.Error) {
 	}
 	svc.noteUse(i)
 	return service.ProgramOf(k), nil
+}
+
+// keyOf returns an API key if the token is its own, and otherwise nil.
+func (svc *Service) keyOf(key id.ID, token string) *centre.APIKey {
+	k := svc.Backend.Config().APIKeys[key]
+	if k == nil || subtle.ConstantTimeCompare([]byte(k.TokenHash), []byte(service.TokenHash(token))) != 1 {
+		return nil
+	}
+	return k
 }
 
 // noteUseEvery is how often a node writes to the log that a key is in use. The entry goes to the key's own entity. In the configuration
