@@ -30,9 +30,7 @@ for (const [launch, program] of [
 
     const [anna, marta] = [page.within('The shop'), page.within('The console')];
     await page.open(`${demo.demo_url}side-by-side/`);
-    await anna.type('Name', ANNA.name);
-    await anna.type('E-mail', ANNA.email);
-    await anna.type('How can we help?', 'The pole set is missing');
+    await anna.fillForm({ Name: ANNA.name, 'E-mail': ANNA.email, 'How can we help?': 'The pole set is missing' });
     await anna.click('Start the chat');
     await marta.opens('Accept$', 'Reply to');
     await marta.type('Reply to', 'It left Hamburg yesterday\n');

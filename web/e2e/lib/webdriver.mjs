@@ -143,6 +143,19 @@ export async function webkit() {
   });
 }
 
+const ENTER = '\ue007';
+const CONTROL = '\ue009';
+
+/** The key actions that type a text. */
+function strokes(text) {
+  return [...text.replaceAll('\n', ENTER)].flatMap((value) => [
+    { type: 'keyDown', value },
+    { type: 'keyUp', value },
+  ]);
+}
+
+const selectAll = [{ type: 'keyDown', value: CONTROL }, ...strokes('a'), { type: 'keyUp', value: CONTROL }];
+
 /** Adds `within(frame)`: hands that find things by their names in that frame, and in frames of its own origin inside. */
 function page(browser) {
   return Object.assign(browser, {
@@ -152,7 +165,7 @@ function page(browser) {
       const press = async (name) => {
         const [was, at] = [await place(name), await place(name)];
         if (!was || was.x !== at?.x || was.y !== at.y) return false;
-        const move = { type: 'pointerMove', ...at, duration: 0 };
+        const move = { type: 'pointerMove', x: at.x, y: at.y, duration: 0 };
         await browser.act([
           {
             type: 'pointer',
@@ -162,6 +175,7 @@ function page(browser) {
         ]);
         return true;
       };
+      const keys = (actions) => browser.act([{ type: 'key', id: 'keys', actions }]);
       const hands = {
         sees: (name) => until(() => place(name), `“${name}” in ${frame}`),
         click: (name) => until(() => press(name), `“${name}” to stand still in ${frame}`),
@@ -171,25 +185,27 @@ function page(browser) {
         /** A line break is the Enter key. */
         async type(name, text) {
           await hands.click(name);
-          const keys = [...text].map((c) => (c === '\n' ? '\ue007' : c));
-          await browser.act([
-            {
-              type: 'key',
-              id: 'keys',
-              actions: keys.flatMap((value) => [
-                { type: 'keyDown', value },
-                { type: 'keyUp', value },
-              ]),
-            },
-          ]);
+          await keys(strokes(text));
         },
+        /** Types until each field has its text: while a form opens, a click can miss or the focus can move. */
+        fillForm: (fields) =>
+          until(async () => {
+            let complete = true;
+            for (const [name, text] of Object.entries(fields)) {
+              if ((await hands.sees(name)).value === text) continue;
+              complete = false;
+              await hands.click(name);
+              await keys([...selectAll, ...strokes(text)]);
+            }
+            return complete;
+          }, `the form in ${frame} to have its texts`),
       };
       return hands;
     },
   });
 }
 
-/** Runs in the page: the middle of the first element on the screen whose name or text begins so (a regular expression), searched in frames with that title. */
+/** Runs in the page: the middle and the value of the first element on the screen whose name or text begins so (a regular expression), searched in frames with that title. */
 function locate(root, name, title, left = 0, top = 0) {
   for (const at of root.querySelectorAll('*')) {
     const box = at.getBoundingClientRect();
@@ -199,7 +215,11 @@ function locate(root, name, title, left = 0, top = 0) {
       at.labels?.[0]?.textContent ??
       [...at.childNodes].map((n) => (n.nodeType === 3 ? n.data : '')).join('');
     if (!title && new RegExp(`^${name}`).test(own.trim()))
-      return { x: Math.round(left + box.x + box.width / 2), y: Math.round(top + box.y + box.height / 2) };
+      return {
+        x: Math.round(left + box.x + box.width / 2),
+        y: Math.round(top + box.y + box.height / 2),
+        value: (at.control ?? at).value,
+      };
     const found = at.shadowRoot
       ? locate(at.shadowRoot, name, title, left, top)
       : at.contentDocument &&
