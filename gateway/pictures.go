@@ -41,9 +41,7 @@ func (p *pictures) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
 	h.Set("Cross-Origin-Resource-Policy", "cross-origin")
 	if err := p.serve(w, r); err != nil {
-		if err.RetryAfterMS > 0 {
-			h.Set("Retry-After", strconv.FormatInt((err.RetryAfterMS+999)/1000, 10))
-		}
+		protocol.SetRetryAfter(h, err)
 		http.Error(w, err.Message, err.Row().Status)
 	}
 }

@@ -107,7 +107,7 @@ func (s *server) writeRating(w http.ResponseWriter, p *ratingPage, failed *proto
 	result := "rendered"
 	if failed != nil {
 		result = failed.Code
-		setRetryAfter(w.Header(), failed)
+		protocol.SetRetryAfter(w.Header(), failed)
 	}
 	s.answers.WithLabelValues(result).Inc()
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

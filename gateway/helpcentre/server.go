@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"strconv"
 	"strings"
 	"time"
 
@@ -112,12 +111,6 @@ func setPolicies(h http.Header) {
 	h.Set("Content-Security-Policy", policy)
 }
 
-func setRetryAfter(h http.Header, err *protocol.Error) {
-	if err.RetryAfterMS > 0 {
-		h.Set("Retry-After", strconv.FormatInt((err.RetryAfterMS+999)/1000, 10))
-	}
-}
-
 // admit returns the address of a request, or an error if it has sent too many.
 func (s *server) admit(r *http.Request) (netip.Addr, *protocol.Error) {
 	from, loopback := session.AddressOf(r.RemoteAddr)
@@ -133,7 +126,7 @@ func (s *server) admit(r *http.Request) (netip.Addr, *protocol.Error) {
 
 func (s *server) refuse(w http.ResponseWriter, err *protocol.Error) {
 	s.answers.WithLabelValues(err.Code).Inc()
-	setRetryAfter(w.Header(), err)
+	protocol.SetRetryAfter(w.Header(), err)
 	http.Error(w, err.Message, err.Row().Status)
 }
 

@@ -9,7 +9,6 @@ import (
 	"net/netip"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -191,9 +190,7 @@ type Problem struct {
 func (a *API) problem(w http.ResponseWriter, name string, e *protocol.Error) {
 	a.answers.WithLabelValues(name, e.Code).Inc()
 	row := e.Row()
-	if e.RetryAfterMS > 0 {
-		w.Header().Set("Retry-After", strconv.FormatInt((e.RetryAfterMS+999)/1000, 10))
-	}
+	protocol.SetRetryAfter(w.Header(), e)
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(row.Status)
 	a.encode(w, Problem{Type: "about:blank", Title: e.Message, Status: row.Status, Code: e.Code, RetryAfterMS: e.RetryAfterMS, Details: e.Details})

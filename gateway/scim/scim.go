@@ -73,6 +73,7 @@ func Handler(svc *accounts.Service, rand io.Reader) http.Handler {
 }
 
 func writeError(w http.ResponseWriter, err *protocol.Error) {
+	protocol.SetRetryAfter(w.Header(), err)
 	writeSCIMError(w, scimerrors.ScimError{Status: err.Row().Status, Detail: err.Message})
 }
 

@@ -1,6 +1,8 @@
 package accounts_test
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -11,6 +13,7 @@ import (
 	"parley/gateway/protocol"
 	. "parley/node/nodetest"
 	"parley/service"
+	"parley/service/accounts"
 	"parley/service/backend"
 )
 
@@ -80,4 +83,39 @@ func TestANodeThatIsBehindAcceptsNewCredentials(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestANodeThatIsBehindAcceptsAReactivatedAgent(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		agent, err := id.Parse(id.Agent, newAgent(r))
+		r.NoError(err)
+		setDeactivated := func(deactivated bool) {
+			r.Node.Put(&centre.Agent{
+				Id: agent.Bytes(), Name: "Di", Login: "di", Role: centre.Role_AGENT, Deactivated: deactivated,
+			})
+		}
+		setDeactivated(true)
+		at := startStaleNode(r, time.Second)
+		setDeactivated(false)
+
+		refusal := r.SignIn(agent).At(at).Call("config", protocol.Empty{}).Error
+		if refusal != nil {
+			t.Errorf("refused: %v", refusal)
+		}
+	})
+}
+
+func TestANodeThatIsBehindTellsASCIMClientWhenToRetry(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		at := startStaleNode(r, time.Hour)
+		token := r.AdminKey("Directory")
+		req := httptest.NewRequestWithContext(t.Context(), http.MethodGet, accounts.SCIMPath+"/Users", nil)
+		req.Header.Set("Authorization", "Bearer "+token)
+		w := httptest.NewRecorder()
+
+		at.Gateway.ServeHTTP(w, req)
+		if w.Code < http.StatusInternalServerError || w.Header().Get("Retry-After") == "" {
+			t.Errorf("got %d with %v, want a server error with Retry-After", w.Code, w.Header())
+		}
+	})
 }
