@@ -40,11 +40,14 @@ func (a *Auth) Link(agent, key id.ID, invitation bool) (link string, hash []byte
 // whoever has a backup can derive the link.
 func (a *Auth) parseLink(ctx context.Context, link string) (conf *centre.Agent, hash []byte, err *protocol.Error) {
 	conf, hash, err = a.parse(ctx, linkPrefix, link)
+	if err != nil {
+		return nil, nil, err
+	}
 	madeWith := func(k centre.SecretKey) bool {
 		return k.Version == 1 || hasMark(k, plainMark, link) || hasMark(k, invitationMark, link)
 	}
 	if conf == nil || !slices.ContainsFunc(backend.ValidSecretKeys(a.Backend, a.Now()), madeWith) {
-		return nil, nil, err
+		return nil, nil, nil
 	}
 	return conf, hash, nil
 }

@@ -132,7 +132,7 @@ func (a *Auth) resetKeys() []centre.SecretKey {
 }
 
 // ResetPassword sets a password and ends all sessions. It opens none, so the second factor is still needed.
-// Errors: link_invalid, rate_limited, and those of Password and of the agent.
+// Errors: link_invalid, rate_limited, and those of the backend, of Password and of the agent.
 func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.ResetPassword) *protocol.Error {
 	if wait := a.networks.wait(from, a.Now()); wait > 0 {
 		return protocol.NewError(protocol.RateLimited).After(wait)

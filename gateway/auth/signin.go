@@ -56,7 +56,7 @@ func (a *Auth) Login(ctx context.Context, from string, b *protocol.Login) (*prot
 
 // Redeem opens a session for a one-time link. If the answer of the agent is lost, the link may be used up although nobody has
 // the token: another request with the same link within redeemAgain repeats the same command and returns that token.
-// Errors: link_invalid (wrong, used or too old), rate_limited, and those of the agent.
+// Errors: link_invalid (wrong, used or too old), rate_limited, and those of the backend and of the agent.
 func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK, *protocol.Error) {
 	now := a.Now()
 	if wait := a.networks.wait(from, now); wait > 0 {

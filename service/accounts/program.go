@@ -23,9 +23,9 @@ import (
 // Errors: not_signed_in, with the reason if the token was valid once, and those of the backend.
 func (svc *Service) Program(ctx context.Context, token string) (service.Caller, *protocol.Error) {
 	rest := strings.TrimPrefix(token, service.APITokenPrefix)
-	i, malformed := id.Parse(id.APIKey, id.APIKey.Prefix()+"_"+rest[:min(len(rest), hex.EncodedLen(len(id.ID{})))])
+	i, parseErr := id.Parse(id.APIKey, id.APIKey.Prefix()+"_"+rest[:min(len(rest), hex.EncodedLen(len(id.ID{})))])
 	k := svc.keyOf(i, token)
-	if k == nil && malformed == nil { // another node may just have issued the token
+	if k == nil && parseErr == nil { // another node may just have issued the token
 		if err := service.SyncConfig(ctx, svc.Backend); err != nil {
 			return service.Caller{}, err
 		}
