@@ -434,12 +434,15 @@ test('tickets have an age, and old ones are named; a closed queue is one line wi
 
   for (const [name, agent] of Object.entries(centre.agents))
     if (name !== 'Ines') await agent.disconnect().catch(() => {});
+  const breached = page.locator('.kpi.is-bad', { hasText: /^SLA breached/ });
+  await breached.waitFor();
   const never = { zone: 'UTC', week: {}, holidays: [] };
   for (const queue of ['Support', 'Sales']) await centre.put('queue', queue, { hours: never });
   await feed.getByText(/^Support is closed: \d+ waiting/).waitFor();
   await feed.getByText(/^Sales is closed: \d+ waiting/).waitFor(); // it may come with the next push
   await feed.getByText(/jana@example.org/).waitFor({ state: 'detached' });
-  assert.equal(await page.locator('.kpi.is-bad').count(), 0);
+  await breached.waitFor({ state: 'detached' }); // its figure comes with a list, and not with the queues
+  assert.deepEqual(await page.locator('.kpi.is-bad').allTextContents(), []);
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-closed.png` });
   await one.leave();
 });
