@@ -87,6 +87,7 @@ test('ci: an agent forwards a message, answers the carrier, and replies with cop
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(marta, 'the form on a phone');
   await dialog.getByRole('button', { name: 'Send to third party' }).click();
+  await dialog.waitFor({ state: 'detached' });
   assert.doesNotMatch(await mail('Deliver it tomorrow.'), /anna@/);
 
   await page.getByRole('button', { name: 'Cc, Bcc' }).click();
