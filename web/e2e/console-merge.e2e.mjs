@@ -57,7 +57,7 @@ test('ci: two records become one customer', async () => {
   await sheet.waitFor({ state: 'detached' });
   await card.getByRole('heading', { name: ANNA.name }).waitFor();
   await card.getByText('Where is my tent?').waitFor();
-  assert.equal(await card.getByText('May be the same person').count(), 0);
+  await card.getByText('May be the same person').waitFor({ state: 'detached' });
   await phone.say('Hello?');
   await marta.line('Hello?').waitFor();
 });

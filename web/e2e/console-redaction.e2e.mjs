@@ -54,7 +54,7 @@ test('ci: an administrator chooses what an inbox masks, and a new inbox masks ca
     [stored.redact, stored.redact_patterns, stored.mail_originals],
     [['iban'], ['PIN \\d+'], 'unless_masked'],
   );
-  await save.waitFor({ state: 'detached' });
+  await page.getByText(/changes? saved$/).waitFor();
 
   await page.goto(`${admin.url}/settings/inboxes`);
   await page.locator('.q-name').first().waitFor();

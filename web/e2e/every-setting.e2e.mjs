@@ -129,6 +129,8 @@ test('ci: chats and a ticket are served with every setting away from its default
     await until(() => one.heard('resolved').length > 0, 'the end');
   };
 
+  // The console mounts again when it connects and learns of the custom role, which would close an open menu.
+  await kim.stands('Away');
   await kim.presence('Online');
   const anna = await visit('Anna');
   const chat = await submit(anna, 'My tent leaks', 'Start the chat');

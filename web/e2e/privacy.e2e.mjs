@@ -256,7 +256,7 @@ test('an administrator sets how long an inbox keeps conversations', async () => 
   await save.click();
   await admin.page.getByRole('button', { name: 'Save and erase' }).click();
   await until(async () => (await stored()) === 90, 'the period is stored');
-  await save.waitFor({ state: 'detached' });
+  await admin.page.getByText('1 change saved').waitFor();
 
   await admin.page.getByLabel('Retention period').fill('100');
   await save.click();

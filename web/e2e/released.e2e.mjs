@@ -14,6 +14,7 @@ test('ci: the page API answers as each released one', async (t) => {
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Hello' });
   await anna.line('Hello').waitFor();
+  await anna.page.waitForFunction(() => window.$parley.get('chat'));
   const now = await pageAPI(anna.page);
   for (const release of readdirSync(fixtures)) {
     const then = JSON.parse(readFileSync(new URL(`${release}/page-api.json`, fixtures), 'utf8'));
