@@ -61,7 +61,7 @@ model() {
   echo "setup: installing $2"
   python3 -c 'import ensurepip' 2>/dev/null || debian python3-venv
   python3 -m venv bin/python
-  bin/python/bin/pip install -q gguf==0.19.0 huggingface_hub==2.9.0 safetensors==0.8.0
+  bin/python/bin/pip install -q gguf==0.19.0 huggingface_hub==2.10.0 safetensors==0.8.0
   mkdir -p bin/models
   bin/python/bin/python "tools/$1-model.py" "$2" "$file.part"
   mv "$file.part" "$file"
@@ -69,9 +69,9 @@ model() {
 
 level=${1:-test}
 [[ $level =~ ^(test|ci|proofs)$ ]] || die "the levels are test, ci and proofs"
-command -v node >/dev/null || die "no Node; README.md says where Node 20 comes from"
-node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
-  die "Node $(node --version) is too old, 20.19 is needed; README.md says where it comes from"
+command -v node >/dev/null || die "no Node; README.md says where Node 26 comes from"
+node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' ||
+  die "Node $(node --version) is too old, 26 is needed; README.md says where it comes from"
 browser >/dev/null || debian chromium fonts-noto-core fonts-noto-color-emoji
 npm_packages web
 [ "$level" != test ] || exit 0

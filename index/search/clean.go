@@ -3,6 +3,7 @@ package search
 import (
 	"context"
 	"errors"
+	"math"
 	"path/filepath"
 	"slices"
 	"time"
@@ -132,8 +133,7 @@ func (s *store) clean(ctx context.Context, old stale, refresh func() error) erro
 		if err := s.persist(ctx, batch); err != nil { // bleve merges only what is in files
 			return err
 		}
-		// A plan without segments only waits for a merge that is under way, which may copy documents that were deleted since.
-		if err := s.merge(ctx, rewriting(dirty)); err != nil {
+		if err := s.rewrite(ctx, dirty); err != nil {
 			return err
 		}
 		if err := refresh(); err != nil {
@@ -184,21 +184,35 @@ func (s *store) await(ctx context.Context, done <-chan error) error {
 	}
 }
 
-// rewriting returns a plan that writes some segments anew, each by itself. bleve has no call for that. Its planner offers pairs of
-// neighbours, takes the one with the lowest score until none is left, and skips an offer of one segment. So the score reduces a pair to
-// the wanted segment and nil, which the merger ignores.
-func rewriting(wanted map[uint64]bool) *mergeplan.MergePlanOptions {
-	plan := mergeplan.SingleSegmentMergePlanOptions
-	if plan.SegmentsPerMergeTask = 2; len(wanted) == 0 {
-		plan.MaxSegmentSize = 1
-	}
-	plan.CalcBudget = func(_, _ int64, _ *mergeplan.MergePlanOptions) int { return 0 }
-	plan.ScoreSegments = func(offer []mergeplan.Segment, _ *mergeplan.MergePlanOptions) float64 {
-		at := slices.IndexFunc(offer, func(s mergeplan.Segment) bool { return wanted[s.Id()] })
-		if at < 0 || len(offer) == 1 {
-			return float64(len(offer))
+// rewrite writes some segments anew, each by itself. It also waits for a merge that is under way, which may copy documents
+// that were deleted since.
+func (s *store) rewrite(ctx context.Context, segments map[uint64]bool) error {
+	for wanted := range segments {
+		if err := s.merge(ctx, rewriting(wanted)); err != nil {
+			return err
 		}
-		offer[0], offer[1] = offer[at], nil
+	}
+	nothing := mergeplan.SingleSegmentMergePlanOptions
+	nothing.MaxSegmentSize = 0
+	return s.merge(ctx, &nothing)
+}
+
+// rewriting returns a plan that writes one segment anew. bleve has no call for that. Its planner first offers all segments
+// for a score. The score replaces the others with nil, which the merger ignores, and allows no further offer.
+func rewriting(wanted uint64) *mergeplan.MergePlanOptions {
+	plan := mergeplan.SingleSegmentMergePlanOptions
+	plan.SegmentsPerMergeTask = math.MaxInt
+	plan.CalcBudget = func(_, _ int64, _ *mergeplan.MergePlanOptions) int { return 0 }
+	plan.ScoreSegments = func(offer []mergeplan.Segment, options *mergeplan.MergePlanOptions) float64 {
+		options.MaxSegmentSize = 0
+		if len(offer) == 1 { // the planner reads a single segment, so it must not be nil
+			return 0
+		}
+		for n, other := range offer {
+			if other.Id() != wanted {
+				offer[n] = nil
+			}
+		}
 		return 0
 	}
 	return &plan

@@ -20,7 +20,8 @@ import (
 
 // segmentPlugin is zap, the file format of bleve, with a faster way to make a segment of documents. zap's own writer counts
 // frequencies and positions, which this index does not store, in a map for each field of each document. zap reads and merges the result.
-// The format is described in the file zap.md of that module.
+// The format is described in the file zap.md of that module. Existing indexes have its version 16. Version 17 adds nested
+// documents, which this index does not have, and would make every node rebuild its index.
 type segmentPlugin struct{ *zap.ZapPlugin }
 
 func init() { scorch.RegisterSegmentPlugin(segmentPlugin{&zap.ZapPlugin{}}, true) }
@@ -31,8 +32,13 @@ const (
 	chunkDocuments = 1024
 )
 
-// New implements scorch.SegmentPlugin. It indexes only the id and fields of the type termField.
-func (segmentPlugin) New(docs []index.Document) (segmentapi.Segment, uint64, error) {
+// New implements scorch.SegmentPlugin.
+func (p segmentPlugin) New(docs []index.Document) (segmentapi.Segment, uint64, error) {
+	return p.NewUsing(docs, nil)
+}
+
+// NewUsing implements scorch.SegmentPlugin. It indexes only the id and fields of the type termField.
+func (segmentPlugin) NewUsing(docs []index.Document, config map[string]any) (segmentapi.Segment, uint64, error) {
 	byField := invert(docs)
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(byField)), func(name string) bool { return name == fieldID })
 	names = slices.Insert(names, 0, fieldID)
@@ -48,7 +54,7 @@ func (segmentPlugin) New(docs []index.Document) (segmentapi.Segment, uint64, err
 		}
 	}
 	fieldsAt := w.fields(names, sections)
-	s, err := zap.InitSegmentBase(w.Bytes(), crc32.ChecksumIEEE(w.Bytes()), chunkDocuments, uint64(len(docs)), storedAt, fieldsAt)
+	s, err := zap.InitSegmentBase(w.Bytes(), crc32.ChecksumIEEE(w.Bytes()), chunkDocuments, uint64(len(docs)), storedAt, fieldsAt, config)
 	return s, w.offset(), err
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/RoaringBitmap/roaring/v2"
+	"github.com/blevesearch/bleve/v2/document"
 	index "github.com/blevesearch/bleve_index_api"
 	segmentapi "github.com/blevesearch/scorch_segment_api/v2"
 	zap "github.com/blevesearch/zapx/v16"
@@ -99,4 +100,30 @@ func TestSegmentsAreThoseOfZap(t *testing.T) {
 			}
 		}
 	})
+}
+
+// watchedField notes a call that only zap's own writer makes.
+type watchedField struct {
+	document.Field
+	counted bool
+}
+
+func (f *watchedField) AnalyzedTokenFrequencies() index.TokenFrequencies {
+	f.counted = true
+	return nil
+}
+
+// segmentPlugin inherits zap's methods. If bleve calls one of those instead, the results are the same, but writing is slower.
+func TestBleveWritesWithThePlugin(t *testing.T) {
+	watched := &watchedField{Field: field("watched", nil)}
+	doc := document.NewDocument("one")
+	doc.AddField(watched)
+	batch := index.NewBatch()
+	batch.Update(doc)
+	if err := unstarted(t, "").open.store.Batch(batch); err != nil {
+		t.Fatal(err)
+	}
+	if watched.counted {
+		t.Error("zap's own writer has made the segment")
+	}
 }
