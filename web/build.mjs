@@ -2,14 +2,13 @@
 // random, hashed names from content, vendor code in chunks with names of their own
 // so that a change of ours leaves them alone.
 import { mkdirSync, rmSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
 import { emojiData } from './emojidata.mjs';
 import { englishFallback } from './translations.mjs';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const dist = process.env.PARLEY_DIST ?? join(here, 'dist');
 const only = process.argv.slice(2);
 
@@ -172,7 +171,7 @@ const steps = {
 function total(dir) {
   return readdirSync(dir, { withFileTypes: true, recursive: true })
     .filter((f) => f.isFile() && /\.(js|css|html)$/.test(f.name))
-    .reduce((sum, f) => sum + gzipSync(readFileSync(join(f.parentPath ?? f.path, f.name))).length, 0);
+    .reduce((sum, f) => sum + gzipSync(readFileSync(join(f.parentPath, f.name))).length, 0);
 }
 
 if (only.length === 0) rmSync(dist, { recursive: true, force: true });

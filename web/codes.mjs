@@ -1,9 +1,8 @@
 // Writes client/codes.ts: what a client does about each code of gateway/protocol/codes.go. A test compares the two.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const go = readFileSync(join(here, '../gateway/protocol/codes.go'), 'utf8');
 const names = Object.fromEntries([...go.matchAll(/^\t(\w+)\s+= "(\w+)"$/gm)].map((m) => [m[1], m[2]]));
 const does = { Fix: 'fix', Retry: 'retry', SignIn: 'sign_in', Stop: 'stop' };

@@ -1,10 +1,9 @@
 // Writes THIRD_PARTY: the licence of every package whose code, font or icon can end up in dist/, read from the lock and
 // from what is installed. Build and test tools are not in it: they ship nothing.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const { packages } = JSON.parse(readFileSync(join(here, 'package-lock.json'), 'utf8'));
 
 /** Where node finds `name` from the package at `from`. */

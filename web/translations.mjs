@@ -2,7 +2,6 @@
 // lacks, so that a page loads one catalogue. As a program (`make translations`), it lists what is left to translate.
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { transformWithOxc } from 'vite';
 
 const TRANSLATION = /\/locales\/(?:\w+\/)?(?!en)(\w\w)\.ts$/;
@@ -112,4 +111,4 @@ async function printProblems(root) {
   console.log(found.size === 0 ? 'All texts are translated.' : `Texts that need work: ${found.size}.`);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await printProblems(dirname(process.argv[1]));
+if (import.meta.main) await printProblems(import.meta.dirname);

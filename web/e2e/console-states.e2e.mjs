@@ -1,7 +1,6 @@
 // The console's states that need no story: no violation in either scheme, nothing lost at 320 px and at 200 %.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { accessible, narrow, accessibleInBothSchemes } from './lib/axe.mjs';
 import { aim, desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
@@ -196,7 +195,7 @@ test('a file that is dropped on a conversation goes into the message, and the pa
   await one.row('Anna-Lena').waitFor();
   const hand = await one.context.newCDPSession(page);
   const { x, y } = await page.locator('.log').boundingBox();
-  const data = { items: [], files: [fileURLToPath(import.meta.url)], dragOperationsMask: 1 };
+  const data = { items: [], files: [import.meta.filename], dragOperationsMask: 1 };
   const drag = (type) => hand.send('Input.dispatchDragEvent', { type, x: x + 100, y: y + 100, data });
   await drag('dragEnter');
   await drag('dragOver');

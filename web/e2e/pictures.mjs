@@ -3,8 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { launch } from './lib/browser.mjs';
 import { build } from './lib/build.mjs';
 import { centre } from './lib/centre.mjs';
@@ -14,7 +13,7 @@ import { administrator } from './lib/rest.mjs';
 import { sideScene } from './lib/sideScene.mjs';
 import { confirmRefund, scriptedModel, shop } from './lib/toolScene.mjs';
 
-const out = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'docs', 'pictures');
+const out = join(import.meta.dirname, '..', '..', 'docs', 'pictures');
 const only = process.argv.slice(2);
 /** @param {string} name */
 const wanted = (name) => only.length === 0 || only.includes(name);

@@ -4,17 +4,16 @@
 // --list only prints the names of the files.
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { writeBatches } from './lib/batch.mjs';
 import { build } from './lib/build.mjs';
 import { describeFailure } from './lib/failures.mjs';
 import { rounds } from './lib/levels.mjs';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: { name: { type: 'string' }, list: { type: 'boolean' } },

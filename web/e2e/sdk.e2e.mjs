@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
 import { scriptedBot } from './lib/bot.mjs';
 import { launch } from './lib/browser.mjs';
@@ -18,7 +18,7 @@ import { startProxy } from './lib/proxy.mjs';
 import { administrator, ask } from './lib/rest.mjs';
 import { startDemo } from './lib/server.mjs';
 
-const web = fileURLToPath(new URL('..', import.meta.url));
+const web = join(import.meta.dirname, '..');
 const folder = mkdtempSync(join(tmpdir(), 'parley-app-'));
 const run = (program, ...args) => execFileSync(program, args, { cwd: folder, encoding: 'utf8' }).trim();
 const SHOP = 'Nordlicht Outdoor';

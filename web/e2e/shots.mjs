@@ -3,8 +3,7 @@
 // layout.mjs adds pictures of the demo, and fails for clipped or overlapping text in them.
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { CUSTOMER, conversation, host, INBOX, MARTA, play, serve, talk } from './fake/gateway.mjs';
 import { checkLayout } from './layout.mjs';
 import { launch, person } from './lib/browser.mjs';
@@ -15,7 +14,7 @@ import { startPagetest } from './lib/pagetest.mjs';
 import { png } from './lib/picture.mjs';
 import { settled } from './lib/settled.mjs';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const out = join(here, '..', '..', 'shots');
 const only = process.argv[2] ?? '';
 const GREETS = { key: 'inb_1', text: 'Unsure about the size?\nWe know this tent.', from: MARTA.name };

@@ -6,12 +6,12 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { buffer } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
 import { startDemo } from './lib/server.mjs';
 
-const main = fileURLToPath(new URL('../../examples/telegram/main.mjs', import.meta.url));
+const main = join(import.meta.dirname, '../../examples/telegram/main.mjs');
 const TelegramServer = createRequire(main)('telegram-test-api');
 const BOT = '123456:secret-of-the-bot';
 

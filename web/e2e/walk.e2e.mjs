@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
 import { png } from './lib/picture.mjs';
@@ -138,7 +138,7 @@ test('everyday: a picture and a file reach the other side and open there', async
   await until(() => shown.evaluate((img) => img.naturalWidth === 240), 'the picture on the customer’s side');
 
   // A phone stores a photo lying on its side and notes how to turn it.
-  await anna.attach(fileURLToPath(new URL('../../gateway/files/testdata/photo-upright.jpg', import.meta.url)));
+  await anna.attach(join(import.meta.dirname, '../../gateway/files/testdata/photo-upright.jpg'));
   await anna.frame
     .getByRole('list', { name: 'Files to send' })
     .getByText(/KB|\d B/)

@@ -2,15 +2,14 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { CUSTOMER, conversation, host, INBOX, serve, talk } from './fake/gateway.mjs';
 import { launch } from './lib/browser.mjs';
 import { guest, leave } from './lib/host.mjs';
 import { until } from './lib/listen.mjs';
 
-const dist = join(dirname(fileURLToPath(import.meta.url)), '..', 'dist', 'widget');
+const dist = join(import.meta.dirname, '..', 'dist', 'widget');
 const html = readFileSync(join(dist, 'index.html'), 'utf8');
 const app = /assets\/([\w-]+\.js)/.exec(html)[1];
 let browser;

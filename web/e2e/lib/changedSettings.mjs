@@ -1,11 +1,11 @@
 // Gives every setting of the table in engine/centre a value other than its default.
 import assert from 'node:assert/strict';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 
 /** Returns the settings by kind of object. */
 export async function settingsTable() {
   const { read } = await import('../../translations.mjs'); // has a top-level await, which a batch cannot load
-  const [, table] = await read(fileURLToPath(new URL('../../console/settings/gen/settings.ts', import.meta.url)));
+  const [, table] = await read(join(import.meta.dirname, '../../console/settings/gen/settings.ts'));
   return table;
 }
 

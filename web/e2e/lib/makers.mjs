@@ -3,11 +3,11 @@ import { createDecipheriv, createECDH, hkdfSync, randomBytes } from 'node:crypto
 import { readFileSync } from 'node:fs';
 import { createServer as proxy } from 'node:http';
 import { createServer } from 'node:https';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { until } from './listen.mjs';
 
 /** Certificate and key of a service of that name, which nobody believes but a node that is told to. */
-const PEM = fileURLToPath(new URL('../fake/push.pem', import.meta.url));
+const PEM = join(import.meta.dirname, '../fake/push.pem');
 const HOST = 'fcm.googleapis.com';
 
 /** Starts the service. `env` leads a node there, as a centre's proxy does to the real one; `phone()` is a browser's subscription; `take()` waits for what the centre sends it next, decrypted. */
