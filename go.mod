@@ -37,7 +37,6 @@ require (
 	github.com/golang-jwt/jwt/v5 v5.5.0
 	github.com/golang/snappy v1.0.0
 	github.com/google/pprof v0.0.0-20261213200306-ca7c90aa472b
-	github.com/google/uuid v1.6.0
 	github.com/gorilla/websocket v1.5.3
 	github.com/hashicorp/memberlist v0.7.0
 	github.com/jhillyerd/enmime/v2 v2.6.0
@@ -126,6 +125,7 @@ require (
 	github.com/gogo/protobuf v1.3.2 // indirect
 	github.com/gogs/chardet v0.0.0-20211120154057-b7413eaefb8f // indirect
 	github.com/google/btree v1.1.3 // indirect
+	github.com/google/uuid v1.6.0 // indirect
 	github.com/gorilla/css v1.0.1 // indirect
 	github.com/grpc-ecosystem/grpc-gateway/v2 v2.34.0 // indirect
 	github.com/hashicorp/errwrap v1.1.0 // indirect

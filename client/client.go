@@ -15,8 +15,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+	"uuid"
 
-	"github.com/google/uuid"
 	"github.com/gorilla/websocket"
 
 	"parley/gateway/protocol"
@@ -156,7 +156,7 @@ func (c *Conn) Key() string { return newKey(c.offset.Load()) }
 
 // newKey makes a key, offset being the server's clock minus ours in ms.
 func newKey(offset int64) string {
-	u := uuid.Must(uuid.NewV7())
+	u := uuid.NewV7()
 	ms := time.Now().UnixMilli() + offset
 	for i := range 6 {
 		u[i] = byte(ms >> (40 - 8*i))

@@ -9,8 +9,7 @@ import (
 	"net/http"
 	"strings"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"parley/gateway/protocol"
 )
@@ -33,7 +32,7 @@ func REST(ctx context.Context, base, token, cmd string, body, ok any) error {
 		return err
 	}
 	req.Header.Set("Content-Type", "application/json")
-	req.Header.Set("Idempotency-Key", uuid.Must(uuid.NewV7()).String())
+	req.Header.Set("Idempotency-Key", uuid.NewV7().String())
 	if token != "" && !strings.HasPrefix(token, visitor) {
 		token = "Bearer " + token
 	}

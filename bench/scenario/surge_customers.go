@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strconv"
 	"time"
+	"uuid"
 
 	"github.com/golang-jwt/jwt/v5"
-	"github.com/google/uuid"
 
 	"parley/bench/fixture"
 	"parley/bench/measure"
@@ -66,7 +66,7 @@ func (p *population) customer(number int) newcomer {
 	n := newcomer{
 		gateway: p.gateways[number%len(p.gateways)],
 		path:    "/ws",
-		key:     uuid.Must(uuid.NewV7()).String(),
+		key:     uuid.NewV7().String(),
 	}
 	secret, identity := client.NewSecret(), ""
 	switch p.kind {

@@ -11,8 +11,7 @@ import (
 	"net/url"
 	"sync"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"parley/bench/people"
 	"parley/client"
@@ -61,7 +60,7 @@ func (n newcomer) start() (conv string, err error) {
 	}
 	conv, err = exchange(conn, in, `{"id":2,"cmd":"start","key":"`+n.key+`","body":{"text":"Is your service down?"}}`)
 	if err == nil && n.ends {
-		key := uuid.Must(uuid.NewV7()).String()
+		key := uuid.NewV7().String()
 		_, err = exchange(conn, in, `{"id":3,"cmd":"end","key":"`+key+`","body":{"conv":"`+conv+`"}}`)
 	}
 	return conv, err

@@ -12,8 +12,7 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"parley/client"
 	"parley/cmd/parley/internal/centrefile"
@@ -125,7 +124,7 @@ func (c *centreDiffCmd) plan(ctx context.Context) (*centrefile.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	newID := func() id.ID { return id.ID(uuid.Must(uuid.NewV7())) }
+	newID := func() id.ID { return id.ID(uuid.NewV7()) }
 	return files.Plan(ctx, api, centrefile.Options{Prune: c.Prune, Getenv: os.Getenv, NewID: newID})
 }
 

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"uuid"
 
-	"github.com/google/uuid"
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"parley/client"
@@ -242,7 +242,7 @@ func (w *writer) do(ctx context.Context, method, url, kind string, body io.Reade
 	}
 	req.Header.Set("Content-Type", kind)
 	req.Header.Set("Authorization", w.auth)
-	req.Header.Set("Idempotency-Key", uuid.Must(uuid.NewV7()).String())
+	req.Header.Set("Idempotency-Key", uuid.NewV7().String())
 	resp, err := cmp.Or(w.web, http.DefaultClient).Do(req)
 	if err != nil {
 		return err

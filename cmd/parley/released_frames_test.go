@@ -17,8 +17,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"uuid"
 
-	"github.com/google/uuid"
 	"github.com/gorilla/websocket"
 
 	"parley/client"
@@ -165,7 +165,7 @@ func (r *replay) present(text []byte) []byte {
 			case strings.HasPrefix(id, "link_"):
 				r.same[id] = r.freshLink(id)
 			case !strings.Contains(id, "_"):
-				r.same[id] = uuid.Must(uuid.NewV7()).String()
+				r.same[id] = uuid.NewV7().String()
 			default:
 				return old
 			}

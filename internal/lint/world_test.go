@@ -13,12 +13,12 @@ var world = map[string][]string{
 	"time": {"Now", "Since", "Until"},
 	"os": {"Chmod", "Chtimes", "CopyFS", "Create", "CreateTemp", "DirFS", "Link", "Lstat", "Mkdir", "MkdirAll", "MkdirTemp", "Open",
 		"OpenFile", "OpenRoot", "ReadDir", "ReadFile", "Remove", "RemoveAll", "Rename", "Stat", "Symlink", "Truncate", "WriteFile"},
-	"path/filepath":          {"EvalSymlinks", "Glob", "Walk", "WalkDir"},
-	"crypto/rand":            {"*"},
-	"math/rand":              {"*", "!New", "!NewSource", "!NewZipf", "!Rand", "!Source", "!Source64", "!Zipf"},
-	"math/rand/v2":           {"*", "!New", "!NewPCG", "!NewChaCha8", "!NewZipf", "!Rand", "!Source", "!PCG", "!ChaCha8", "!Zipf"},
-	"github.com/google/uuid": {"New", "NewString", "NewRandom", "NewUUID", "NewV6", "NewV7", "Must"},
-	"io/ioutil":              {"*"},
+	"path/filepath": {"EvalSymlinks", "Glob", "Walk", "WalkDir"},
+	"crypto/rand":   {"*"},
+	"math/rand":     {"*", "!New", "!NewSource", "!NewZipf", "!Rand", "!Source", "!Source64", "!Zipf"},
+	"math/rand/v2":  {"*", "!New", "!NewPCG", "!NewChaCha8", "!NewZipf", "!Rand", "!Source", "!PCG", "!ChaCha8", "!Zipf"},
+	"uuid":          {"New", "NewV4", "NewV7"},
+	"io/ioutil":     {"*"},
 }
 
 // providers are the files that may use them, each with its reason. A name that ends in / is a folder. Simulations contain only
@@ -112,7 +112,7 @@ func TestTouchesSeesEveryForm(t *testing.T) {
 		{"file", "import \"os\"\nvar _, _ = os.ReadFile(\"x\")", 1},
 		{"streams and arguments", "import \"os\"\nvar x, y = os.Stdout, os.Args", 0},
 		{"crypto", "import \"crypto/rand\"\nvar x = rand.Reader", 1},
-		{"uuid", "import \"github.com/google/uuid\"\nvar x = uuid.New()", 1},
+		{"uuid", "import \"uuid\"\nvar x = uuid.New()", 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, err := parse("x.go", "package x\n"+c.text)

@@ -7,8 +7,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"parley/actors"
 	"parley/actors/actornode"

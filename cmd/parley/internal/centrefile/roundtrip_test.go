@@ -7,8 +7,7 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"parley/cmd/parley/internal/centrefile"
 	"parley/engine/id"

@@ -10,8 +10,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"parley/cmd/parley/internal/centrefile"
 	"parley/engine/id"
@@ -100,7 +99,7 @@ func articleKey(a *protocol.Article) string {
 
 func responseKey(r *CannedResponse) string { return nameKey(spelling.Login(r.Queue), r.Short) }
 
-func newID() id.ID { return id.ID(uuid.Must(uuid.NewV7())) }
+func newID() id.ID { return id.ID(uuid.NewV7()) }
 
 // readCentre reads what the centre has, from a node that knows of the writes so far.
 func (w *writer) readCentre(ctx context.Context) error {
