@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net"
 	"slices"
@@ -341,9 +342,7 @@ func (s *Session) dial(within time.Duration) (*Conn, *greeting, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, s.o.Answer)
 	defer cancel()
 	body := make(map[string]any, len(s.o.Hello)+1)
-	for k, v := range s.o.Hello {
-		body[k] = v
-	}
+	maps.Copy(body, s.o.Hello)
 	s.mu.Lock()
 	cursors := make([]protocol.Cursor, 0, len(s.mu.cursors))
 	for conv, seq := range s.mu.cursors {

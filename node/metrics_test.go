@@ -96,7 +96,7 @@ var metricLiteral = regexp.MustCompile(`"(parley_\w*[a-z0-9])"`)
 // metricsInSource returns the names of metrics that the server's code spells out, each with a file that does.
 func metricsInSource(t *testing.T) map[string]string {
 	names, root := map[string]string{}, os.DirFS("..")
-	for _, folder := range strings.Fields("actors cluster gateway index integration node privacy service") {
+	for folder := range strings.FieldsSeq("actors cluster gateway index integration node privacy service") {
 		check(t, fs.WalkDir(root, folder, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err

@@ -137,7 +137,7 @@ func TestSecretsAreNeitherAuditedNorExported(t *testing.T) {
 		exported = append(exported, wire.Config(state.Config()))
 	}
 	removes(t, events, audited, secret)
-	for _, released := range strings.Fields(`secret keys client_secret token url model.url model.key push.secret smtp.dkim_key
+	for released := range strings.FieldsSeq(`secret keys client_secret token url model.url model.key push.secret smtp.dkim_key
 		smtp.password imap.oauth.refresh_token connector.whatsapp.access_token`) {
 		if !slices.Contains(names, released) {
 			t.Errorf("the audit log no longer names %s", released)
@@ -208,7 +208,7 @@ func TestTheExportOfACustomerHasAllSensitiveText(t *testing.T) {
 	must(t, err)
 	lacks := missing(t, stored, data, freeText, contactDetail, personal)
 	for reason, fields := range notExported {
-		for _, field := range strings.Fields(fields) {
+		for field := range strings.FieldsSeq(fields) {
 			if i := slices.Index(lacks, field); i >= 0 {
 				lacks = slices.Delete(lacks, i, i+1)
 			} else {

@@ -32,7 +32,7 @@ type Draft struct {
 
 // NewDraft returns an empty draft. t is commands.Reference.
 func NewDraft(t *Table) *Draft {
-	b := &offline{draftConfig: draftConfig{org: org.New(), env: entity.Env{Self: org.Self, Zone: zone.OrUTC, ClusterVersion: math.MaxUint32}}}
+	b := &offline{org: org.New(), env: entity.Env{Self: org.Self, Zone: zone.OrUTC, ClusterVersion: math.MaxUint32}}
 	return &Draft{backend: b, env: &Env{Backend: b, Now: func() time.Time { return time.Time{} }, Table: t}}
 }
 

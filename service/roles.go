@@ -105,10 +105,10 @@ func RoleOptions(context.Context, *Exec, *protocol.Empty) (*protocol.RoleOptions
 	for _, p := range Permissions {
 		if p.delegable() && !slices.Contains(basicPermissions, p) {
 			ok.Permissions = append(ok.Permissions, protocol.RolePermission{
-				Permission: protocol.Permission{Name: p.Name, Role: p.Role.String(), Summary: p.Summary},
-				Unmasked:   !slices.Contains(maskablePermissions, p),
-				Queues:     slices.Contains(queuePermissions, p),
-				Requires:   permissionNames(impliedPermissions[p]...),
+				Name: p.Name, Role: p.Role.String(), Summary: p.Summary,
+				Unmasked: !slices.Contains(maskablePermissions, p),
+				Queues:   slices.Contains(queuePermissions, p),
+				Requires: permissionNames(impliedPermissions[p]...),
 			})
 		}
 	}

@@ -115,7 +115,7 @@ func (m *fakeMachine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, 
 		return out, nil
 	case "erase":
 		order := &entity.Erase{Upto: uint64(len(m.lines)), Reason: "test"}
-		for _, f := range strings.Fields(rest) {
+		for f := range strings.FieldsSeq(rest) {
 			passed, err := id.Parse(id.Contact, f)
 			if err != nil {
 				return entity.Outcome{}, entity.ErrInvalid

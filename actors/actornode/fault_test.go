@@ -82,7 +82,7 @@ func doubled(t *testing.T, f entityactor.Faults) (twice int) {
 			<-r.send(fakeRef(1), key(i), "add x%d", i)
 		}
 		seen := map[string]bool{}
-		for _, l := range strings.Split(r.view(fakeRef(1)), "|") {
+		for l := range strings.SplitSeq(r.view(fakeRef(1)), "|") {
 			if seen[l] {
 				twice++
 			}

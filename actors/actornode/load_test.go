@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -89,10 +90,8 @@ func (s *randomLoad) post(c id.Ref, by event.Author) {
 func (s *randomLoad) known(c id.Ref) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, t := range s.talks {
-		if t == c {
-			return
-		}
+	if slices.Contains(s.talks, c) {
+		return
 	}
 	s.talks = append(s.talks, c)
 }

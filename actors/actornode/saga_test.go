@@ -33,7 +33,7 @@ func TestCentreOverKills(t *testing.T) {
 			pairs = append(pairs, pair(id.Conversation, talks[n].ID, key(5000+n)))
 		}
 		kills := 0
-		for turn := 0; turn < 400; turn++ {
+		for turn := range 400 {
 			open := s.serve(talks, rng)
 			if open == 0 {
 				break

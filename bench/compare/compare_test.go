@@ -13,7 +13,7 @@ import (
 
 func TestRatiosAreThoseWithinThePairs(t *testing.T) {
 	cpu := func(before, after float64) pair {
-		return pair{&report{Report: scenario.Report{ServerCPU: before}}, &report{Report: scenario.Report{ServerCPU: after}}}
+		return pair{&report{ServerCPU: before}, &report{ServerCPU: after}}
 	}
 	var out strings.Builder
 	if err := write(&out, costs, []pair{cpu(100, 90), cpu(400, 200), cpu(200, 160)}); err != nil {
@@ -26,14 +26,14 @@ func TestRatiosAreThoseWithinThePairs(t *testing.T) {
 }
 
 func TestIndexWorkIsAddedOnlyIfBothRunsHaveIt(t *testing.T) {
-	indexed := &report{Report: scenario.Report{ServerCPU: 90, IndexWork: &scenario.IndexWork{ServerCPU: 10}}}
+	indexed := &report{ServerCPU: 90, IndexWork: &scenario.IndexWork{ServerCPU: 10}}
 	tests := []struct {
 		before *report
 		want   string
 	}{
-		{&report{Report: scenario.Report{ServerCPU: 100, IndexWork: &scenario.IndexWork{ServerCPU: 25}}}, "125.0 100.0 0.800 0.800 to 0.800"},
-		{&report{Report: scenario.Report{ServerCPU: 50, Scenario: "relay"}}, "50.0 100.0 2.000 2.000 to 2.000"},
-		{&report{Report: scenario.Report{ServerCPU: 100}}, ""},
+		{&report{ServerCPU: 100, IndexWork: &scenario.IndexWork{ServerCPU: 25}}, "125.0 100.0 0.800 0.800 to 0.800"},
+		{&report{ServerCPU: 50, Scenario: "relay"}, "50.0 100.0 2.000 2.000 to 2.000"},
+		{&report{ServerCPU: 100}, ""},
 	}
 	for _, tt := range tests {
 		var out strings.Builder

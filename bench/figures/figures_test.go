@@ -122,7 +122,7 @@ func TestFiguresKeepTheirCommitAndMachine(t *testing.T) {
 		commit, machine, parts string
 		most                   int
 	}{{"c1", "slow", "all", 500}, {"c2", "fast", "capacity", 20000}, {"c3", "slow", "capacity", 1000}} {
-		o := options{origin: origin{Commit: run.commit, Date: "today", Machine: run.machine}, parts: run.parts}
+		o := options{Commit: run.commit, Date: "today", Machine: run.machine, parts: run.parts}
 		if err := publish(t.Context(), o, (&simulation{most: run.most}).run); err != nil {
 			t.Fatal(err)
 		}
@@ -138,7 +138,7 @@ func TestFiguresKeepTheirCommitAndMachine(t *testing.T) {
 
 func TestNoStepPasses(t *testing.T) {
 	inEmptyRepository(t)
-	o := options{origin: origin{Machine: "one core"}, parts: "capacity", agents: "1250,2000"}
+	o := options{Machine: "one core", parts: "capacity", agents: "1250,2000"}
 	if err := publish(t.Context(), o, (&simulation{}).run); err == nil {
 		t.Error("no error")
 	}

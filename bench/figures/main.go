@@ -38,7 +38,7 @@ type options struct {
 }
 
 func main() {
-	o := options{origin: origin{Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}}
+	o := options{Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}
 	program := flag.String("parley", "bin/parley", "The program to measure.")
 	flag.StringVar(&o.Commit, "commit", "unknown", "The commit from which it was built.")
 	flag.StringVar(&o.parts, "measure", "all", "What to measure: all, capacity, peers, or none to only write the pages.")

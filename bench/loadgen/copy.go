@@ -49,7 +49,7 @@ func copyShape(ctx context.Context, api *fixture.API, s *Scenario, progress meas
 	c.resize(s.Agents, s.Capacity)
 	if s.Copy.Day == "" {
 		for _, q := range c.Queues {
-			c.Demands = append(c.Demands, fixture.Demand{Topic: protocol.Topic{Queue: q.ID}, Share: 1})
+			c.Demands = append(c.Demands, fixture.Demand{Queue: q.ID, Share: 1})
 		}
 	} else if err := c.readDay(ctx, s.Copy); err != nil {
 		return shape{}, err
@@ -213,6 +213,6 @@ func (c *copier) addDemands(ctx context.Context, queue string, day time.Time, ch
 			}
 		}
 	}
-	c.Demands = append(c.Demands, fixture.Demand{Topic: protocol.Topic{Queue: queue}, Share: rest})
+	c.Demands = append(c.Demands, fixture.Demand{Queue: queue, Share: rest})
 	return nil
 }

@@ -105,7 +105,7 @@ func TestPartsShareAllArrivals(t *testing.T) {
 // someResult has 50 fast values of each figure, and as many of the slow figures from the fifth second on.
 func someResult(part int, slow ...string) *Result {
 	r := &Result{
-		Scenario: "run", Name: "Test", Parts: []int{part}, Of: 2, Counts: Counts{Arrivals: 50},
+		Scenario: "run", Name: "Test", Parts: []int{part}, Of: 2, Arrivals: 50,
 		Thresholds: []Threshold{
 			{acknowledgement, 99, 100},
 			scheduleThreshold,

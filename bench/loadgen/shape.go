@@ -44,7 +44,7 @@ func (sh shape) sortAgents() {
 // of returns what one generator simulates: its agents, and the arrivals that fall to them. The shares add up to less than 1.
 func (sh shape) of(p Part) shape {
 	sh.sortAgents()
-	own := shape{Shape: fixture.Shape{Queues: sh.Queues}, day: sh.day}
+	own := shape{Queues: sh.Queues, day: sh.day}
 	for i := p.Number - 1; i < len(sh.Agents); i += p.Of {
 		own.Agents = append(own.Agents, sh.Agents[i])
 	}

@@ -19,10 +19,9 @@ import (
 
 // someCapacity has dialogues of 90 s, with 40 s between two customers.
 func someCapacity(first, steps int) Capacity {
-	return Capacity{Speed: 20, Steps: steps, Chats: Chats{
-		Preset:        Preset{Settings: reporting.Settings{Speed: 20}, Progress: measure.Quiet},
-		Conversations: first, Corpus: []people.Dialogue{{Turns: make([]people.Turn, 6)}},
-	}}
+	return Capacity{Speed: 20, Steps: steps,
+		Settings: reporting.Settings{Speed: 20}, Progress: measure.Quiet,
+		Conversations: first, Corpus: []people.Dialogue{{Turns: make([]people.Turn, 6)}}}
 }
 
 // loadOf returns the simultaneous conversations that a run of someCapacity stands for.
@@ -105,7 +104,7 @@ func TestWhatEndsTheSearch(t *testing.T) {
 			run.People.Noted(client.Note{What: client.Refused, Code: protocol.RateLimited})
 			return nil, context.Canceled
 		}, 4000, "limits.starts_minute"},
-		{"a lost message", 19_500, func(Chats) (*Report, error) { return &Report{Faults: measure.Faults{Lost: 1}}, nil }, 4000, "lost 1"},
+		{"a lost message", 19_500, func(Chats) (*Report, error) { return &Report{Lost: 1}, nil }, 4000, "lost 1"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/bench/fixture"
-	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/gateway/protocol"
@@ -30,10 +29,8 @@ func wantError(t *testing.T, err error, text string) {
 func someChats(t *testing.T, url string) Chats {
 	t.Helper()
 	return Chats{
-		Preset: Preset{
-			Target: loadgen.Target{Gateways: []string{url}, Relay: true}, Progress: measure.Quiet,
-			People: people.Options{Patience: time.Hour},
-		},
+		Gateways: []string{url}, Relay: true, Progress: measure.Quiet,
+		People:        people.Options{Patience: time.Hour},
 		Conversations: 1, Duration: time.Hour, Pace: time.Second, Corpus: somePairs(t, 0).Corpus,
 	}
 }

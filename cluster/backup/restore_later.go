@@ -98,7 +98,7 @@ func (m Moment) readLater(
 		if !other.maySucceed(h, end) {
 			continue
 		}
-		c, failed := m.laterConfiguration(ctx, other, baseBackup{Anchor: Anchor{At: end}}, t, dir)
+		c, failed := m.laterConfiguration(ctx, other, baseBackup{At: end}, t, dir)
 		if c.Config != nil {
 			later.successors = append(later.successors, c.Config)
 		}

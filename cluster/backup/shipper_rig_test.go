@@ -69,7 +69,7 @@ func (h hangingHost) OpenFileContext(ctx context.Context, shard uint16, conv id.
 func withShippers(t *testing.T, test func(t *testing.T, s *shipping)) {
 	t.Helper()
 	withDesks(t, func(t *testing.T, d *testCluster) {
-		s := &shipping{testCluster: d, Folder: backup.Folder{FS: vfs.NewMem(), Dir: parent}, written: map[uint16]uint64{}}
+		s := &shipping{testCluster: d, FS: vfs.NewMem(), Dir: parent, written: map[uint16]uint64{}}
 		d.want(0, 0, 1, 2)
 		s.startShippers(s.newKey())
 		defer func() { s.stop() }()

@@ -72,7 +72,7 @@ func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
 	}
 	w.end, w.at, w.seq = head.end, last.at, last.seq
 	if n := s.note(); slices.Equal(n.Stored, w.end) && n.Current.After(w.at) { // the centre was idle under the last leader
-		w.queue.add(queuedCut{logCut: logCut{since: w.at, at: n.Current}, end: w.end})
+		w.queue.add(queuedCut{since: w.at, at: n.Current, end: w.end})
 		w.at = n.Current
 	}
 	s.setNext(Anchor{Log: w.log, Segment: w.seq + 1})
@@ -128,7 +128,7 @@ func (w *logWriter) readCut(ctx context.Context) (c queuedCut, err error) {
 		return c, err
 	}
 	now := w.opts.Now().Add(time.Millisecond - 1).Truncate(time.Millisecond)
-	if c = (queuedCut{logCut: logCut{since: now, at: now}, end: taken.At, begins: w.end == nil}); c.begins {
+	if c = (queuedCut{since: now, at: now, end: taken.At, begins: w.end == nil}); c.begins {
 		return c, nil
 	}
 	if c.runs, err = w.opts.Cutter.Read(ctx, w.end, taken, RetainBytes); err != nil {
@@ -186,7 +186,7 @@ func (w *logWriter) storeAll(ctx context.Context) {
 
 // newSegment moves on to the next segment, and names its attachments.
 func (w *logWriter) newSegment(cuts []queuedCut) (*segment, error) {
-	s := &segment{segmentHead: segmentHead{epoch: w.opts.epoch(), end: cuts[len(cuts)-1].end}}
+	s := &segment{epoch: w.opts.epoch(), end: cuts[len(cuts)-1].end}
 	seen := map[journal.FileRef]bool{}
 	for _, c := range cuts {
 		s.cuts = append(s.cuts, c.logCut)

@@ -135,7 +135,7 @@ func (c *loggedCentre) cutAfterPause(at int) logCut {
 // store writes the next segment, and returns its key.
 func (c *loggedCentre) store(cuts ...logCut) string {
 	c.seq++
-	s := &segment{segmentHead: segmentHead{end: c.shipped}, cuts: cuts}
+	s := &segment{end: c.shipped, cuts: cuts}
 	for f, content := range c.files {
 		data, err := c.to.encrypt([]byte(content))
 		c.check(err)

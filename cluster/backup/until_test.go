@@ -107,7 +107,7 @@ func TestReplayLeavesShardsAsAfterASnapshot(t *testing.T) {
 	c.backUp(1, true)
 	c.term = 7
 	c.say("b", "from the log", "lost")
-	object := journal.Object{FileRef: journal.FileRef{Conv: loggedConv.ID, Hash: sha256.Sum256([]byte("from the log"))}, Size: 12, At: second(1)}
+	object := journal.Object{Conv: loggedConv.ID, Hash: sha256.Sum256([]byte("from the log")), Size: 12, At: second(1)}
 	object.Name[0] = 1
 	for _, op := range []journal.ObjectOp{journal.ObjectBegun, journal.ObjectUploaded} {
 		c.apply(&journal.Batch{Shard: 1, Entity: id.Ref{Kind: id.Shard}, Object: &journal.ObjectChange{Op: op, Object: object}}, []byte("three members"))

@@ -155,7 +155,7 @@ func (n *node) apply(s health.State) {
 func (c *cluster) view() (v member.View, _ <-chan struct{}) {
 	for _, n := range c.nodes {
 		s := n.snapshot()
-		m := member.Member{Info: member.Info{Name: s.name, State: member.Serving, Health: s.gossiped.Health}, Alive: !s.dead}
+		m := member.Member{Name: s.name, State: member.Serving, Health: s.gossiped.Health, Alive: !s.dead}
 		if s.gossiped.Eviction != health.None {
 			m.State = member.Draining
 		}

@@ -9,7 +9,7 @@ func TestTheRunQueueMakesADiskNeitherSlowNorFast(t *testing.T) {
 	const write = 100 * time.Millisecond
 	var w slowness
 	for range 20 {
-		if w.add(sample{Delays: Delays{Disk: write}, queued: write, wrote: true, length: time.Second}) {
+		if w.add(sample{Disk: write, queued: write, wrote: true, length: time.Second}) {
 			t.Fatal("the node is suspected")
 		}
 	}
@@ -32,7 +32,7 @@ func TestADistantNodeCanBeAllowed(t *testing.T) {
 	for limit, want := range map[time.Duration]bool{50 * time.Millisecond: true, 250 * time.Millisecond: false} {
 		w, suspected := slowness{slowLink: limit}, false
 		for range 10 {
-			suspected = w.add(sample{Delays: Delays{Link: 180 * time.Millisecond}, length: time.Second})
+			suspected = w.add(sample{Link: 180 * time.Millisecond, length: time.Second})
 		}
 		if suspected != want {
 			t.Errorf("with a limit of %v, suspected is %v", limit, suspected)

@@ -3,6 +3,7 @@ package journal_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"runtime"
 	"sync"
@@ -42,9 +43,7 @@ func (l *ledger) copy() map[id.Ref]uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	out := map[id.Ref]uint64{}
-	for e, v := range l.mu.acked {
-		out[e] = v
-	}
+	maps.Copy(out, l.mu.acked)
 	return out
 }
 

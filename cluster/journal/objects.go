@@ -154,7 +154,7 @@ func (s *Store) looseObjects(shard uint16, only *id.ID) ([]LooseObject, error) {
 	}
 	from := prefix
 	if only != nil {
-		from = looseKey(shard, Object{FileRef: FileRef{Conv: *only}})
+		from = looseKey(shard, Object{Conv: *only})
 	}
 	var out []LooseObject
 	err = c.close(c.each(prefix, from, func(rest, v []byte) (bool, error) {

@@ -69,13 +69,11 @@ func newLinks(opts Options, oldest, newest int) (*Links, error) {
 	l.guests.init()
 	l.metrics = newMetrics(l)
 	l.server = l.newServer()
-	l.done.Add(1)
-	go func() {
-		defer l.done.Done()
+	l.done.Go(func() {
 		if err := l.server.Serve(opts.Listener); err != nil && l.ctx.Err() == nil {
 			opts.Logger.Error("link: no longer listening", "err", err)
 		}
-	}()
+	})
 	return l, nil
 }
 

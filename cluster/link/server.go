@@ -150,12 +150,10 @@ func (l *Links) serveLane(s grpc.ServerStream, g remotePeer, md metadata.MD) err
 		return err
 	}
 	ended := make(chan error, 1)
-	l.done.Add(1)
-	go func() {
-		defer l.done.Done()
+	l.done.Go(func() {
 		defer seat.leave()
 		ended <- l.read(s, g, lane, seat)
-	}()
+	})
 	select {
 	case err := <-ended:
 		return err

@@ -8,6 +8,7 @@ package memnet
 
 import (
 	"container/heap"
+	"maps"
 	"math/rand/v2"
 	"sync"
 	"time"
@@ -153,9 +154,7 @@ func (n *Net) Counts() map[string]int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	c := make(map[string]int, len(n.mu.counts))
-	for what, times := range n.mu.counts {
-		c[what] = times
-	}
+	maps.Copy(c, n.mu.counts)
 	return c
 }
 

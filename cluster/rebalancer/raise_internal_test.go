@@ -11,7 +11,7 @@ import (
 // known.
 func TestRaisable(t *testing.T) {
 	node := func(name string, newest int, alive bool) member.Member {
-		return member.Member{Info: member.Info{Name: name, Newest: newest}, Alive: alive}
+		return member.Member{Name: name, Newest: newest, Alive: alive}
 	}
 	a, b, quiet := node("a", 2, true), node("b", 3, true), node("q", 0, false)
 	for _, c := range []struct {

@@ -112,7 +112,7 @@ func (w *world) tell(n *node, change func(*member.Member)) {
 	i := slices.IndexFunc(all, func(m member.Member) bool { return m.ID == n.id })
 	if i < 0 {
 		i = len(all)
-		all = append(all, member.Member{Info: member.Info{ID: n.id, Name: n.name, State: member.Serving}, Alive: true, Since: time.Now()})
+		all = append(all, member.Member{ID: n.id, Name: n.name, State: member.Serving, Alive: true, Since: time.Now()})
 	}
 	change(&all[i])
 	slices.SortFunc(all, func(a, b member.Member) int { return cmp.Compare(a.Name, b.Name) })

@@ -78,9 +78,7 @@ func order(t *testing.T, how open) {
 		}
 	})
 	for s := range uint16(shards) {
-		all.Add(1)
-		go func() {
-			defer all.Done()
+		all.Go(func() {
 			var right uint64
 			for n := range each {
 				b := event(h, conv(1), right)
@@ -101,7 +99,7 @@ func order(t *testing.T, how open) {
 					panic(err)
 				}
 			}
-		}()
+		})
 	}
 	all.Wait()
 	for s, got := range ends {

@@ -78,7 +78,7 @@ func newGroup(h *Host, shard uint16, now time.Time) (*group, error) {
 	}
 	g := &group{h: h, shard: shard, replica: s.Replica, members: m, term: s.Hard.Term, applied: s.Applied,
 		spoken: now, learned: map[uint64]id.ID{}, heard: map[uint64]time.Time{}, asked: map[uint64][]func(error){},
-		files: files{filed: map[uint64]uint64{}, lent: map[uint64]bool{}}}
+		filed: map[uint64]uint64{}, lent: map[uint64]bool{}}
 	g.rn, err = raft.NewRawNode(&raft.Config{
 		ID: s.Replica, Storage: groupLog{h, shard}, Applied: s.Applied, Logger: raftLog{h.opts.Logger, shard},
 		ElectionTick: electionTick, HeartbeatTick: heartbeatTick, PreVote: true, CheckQuorum: true,

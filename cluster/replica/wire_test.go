@@ -13,14 +13,13 @@ import (
 	"parley/engine/id"
 )
 
-func u(v uint64) *uint64 { return &v }
-
 // full has every field that a message between nodes can have.
 func full() *pb.Message {
-	return &pb.Message{Type: pb.MsgApp.Enum(), To: u(2), From: u(1), Term: u(300), LogTerm: u(299), Index: u(1 << 40), Commit: u(17), RejectHint: u(0),
+	return &pb.Message{Type: pb.MsgApp.Enum(), To: new(uint64(2)), From: new(uint64(1)), Term: new(uint64(300)),
+		LogTerm: new(uint64(299)), Index: new(uint64(1 << 40)), Commit: new(uint64(17)), RejectHint: new(uint64(0)),
 		Entries: []*pb.Entry{
-			{Type: pb.EntryNormal.Enum(), Term: u(299), Index: u(18), Data: []byte("one")},
-			{Type: pb.EntryConfChangeV2.Enum(), Term: u(300), Index: u(19), Data: []byte{}},
+			{Type: pb.EntryNormal.Enum(), Term: new(uint64(299)), Index: new(uint64(18)), Data: []byte("one")},
+			{Type: pb.EntryConfChangeV2.Enum(), Term: new(uint64(300)), Index: new(uint64(19)), Data: []byte{}},
 		}}
 }
 
@@ -34,7 +33,8 @@ func TestWireIsGolden(t *testing.T) {
 		{"append", func(b []byte) []byte { return appendMessage(b, 7, full()) },
 			"010000001f" + "0007" + "01" + "04" + "02" + "01" + "ac02" + "ab02" + "808080808020" + "11" + "00" + "02" + "12" + "00ab02036f6e65" + "02ac0200"},
 		{"heartbeat", func(b []byte) []byte {
-			return appendMessage(b, 127, &pb.Message{Type: pb.MsgHeartbeat.Enum(), To: u(3), From: u(1), Term: u(6), Commit: u(9), Context: []byte{8, 0}})
+			return appendMessage(b, 127, &pb.Message{Type: pb.MsgHeartbeat.Enum(), To: new(uint64(3)), From: new(uint64(1)),
+				Term: new(uint64(6)), Commit: new(uint64(9)), Context: []byte{8, 0}})
 		}, "010000000e" + "007f" + "07" + "02" + "03" + "01" + "06" + "00" + "00" + "09" + "00" + "020800"},
 		{"gone", func(b []byte) []byte { return appendOwn(b, 1, kindGone, 4, 2) }, "010000000b" + "0001" + "20" + "00" + "0402" + "0000000000"},
 		{"report of attachments", func(b []byte) []byte { return appendReport(b, 1, kindFiles, 4, 2, 300, nil) },
@@ -126,7 +126,7 @@ func TestFloodOfMessages(t *testing.T) {
 }
 
 func TestWireReadsWhatItWrote(t *testing.T) {
-	vote := &pb.Message{Type: pb.MsgVoteResp.Enum(), To: u(1), From: u(2), Term: u(9), Reject: new(true)}
+	vote := &pb.Message{Type: pb.MsgVoteResp.Enum(), To: new(uint64(1)), From: new(uint64(2)), Term: new(uint64(9)), Reject: new(true)}
 	buf := frame(nil, func(b []byte) []byte { return appendMessage(b, 3, full()) })
 	buf = frame(buf, func(b []byte) []byte { return appendMessage(b, 4, vote) })
 	es, err := unframe(buf)
@@ -136,7 +136,7 @@ func TestWireReadsWhatItWrote(t *testing.T) {
 	for i, want := range []*pb.Message{full(), vote} {
 		for _, p := range []**uint64{&want.LogTerm, &want.Index, &want.Commit, &want.RejectHint} {
 			if *p == nil {
-				*p = u(0)
+				*p = new(uint64(0))
 			}
 		}
 		if es[i].shard != uint16(3+i) || !proto.Equal(es[i].msg, want) {
@@ -240,7 +240,7 @@ func TestTurnsDifferAndFollowOn(t *testing.T) {
 func TestAllocationsOfDecoding(t *testing.T) {
 	m := &pb.Message{Type: pb.MsgApp.Enum()}
 	for i := range uint64(10) {
-		m.Entries = append(m.Entries, &pb.Entry{Index: u(i), Data: []byte("batch")})
+		m.Entries = append(m.Entries, &pb.Entry{Index: new(i), Data: []byte("batch")})
 	}
 	buf := frame(nil, func(b []byte) []byte { return appendMessage(b, 3, m) })
 	if got := testing.AllocsPerRun(100, func() { must(unframe(buf)) }); got > 6 {

@@ -51,10 +51,9 @@ func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	search := scenario.Capacity{Speed: c.Speed, Steps: c.Steps, Chats: scenario.Chats{
+	search := scenario.Capacity{Speed: c.Speed, Steps: c.Steps,
 		Preset:        c.preset(s, reporting.Settings{Speed: c.Speed, Corpus: c.Corpus}),
-		Conversations: c.Conversations, Duration: c.Duration, Corpus: corpus,
-	}}
+		Conversations: c.Conversations, Duration: c.Duration, Corpus: corpus}
 	r := runner.Runner{Profile: c.Profile, Stderr: s.Err}
 	if err := c.choose(ctx, "capacity", &r, &search.Preset); err != nil {
 		return err

@@ -55,9 +55,8 @@ func (c *benchCentreCmd) check() error {
 }
 
 func (c *benchCentreCmd) scenario() scenario.Centre {
-	return scenario.Centre{Speed: c.Speed, NoKill: c.NoKill, ShowTabs: c.ShowTabs, Chats: scenario.Chats{
-		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration,
-	}}
+	return scenario.Centre{Speed: c.Speed, NoKill: c.NoKill, ShowTabs: c.ShowTabs,
+		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration}
 }
 
 func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {

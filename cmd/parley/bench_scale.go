@@ -65,10 +65,9 @@ func (c *benchScaleCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	out := reportFlags{fileFlags: c.fileFlags}
-	scale := scenario.Scale{Sizes: slices.Compact(slices.Sorted(slices.Values(c.Nodes))), Chats: scenario.Chats{
+	scale := scenario.Scale{Sizes: slices.Compact(slices.Sorted(slices.Values(c.Nodes))),
 		Preset:   out.preset(s, reporting.Settings{Lines: c.Lines, Corpus: c.Corpus}),
-		Duration: c.Duration, Corpus: people.Lengthen(corpus, c.Lines),
-	}}
+		Duration: c.Duration, Corpus: people.Lengthen(corpus, c.Lines)}
 	scale.Conversations = cmp.Or(c.Conversations, conversationsOfCore*max(1, runner.CoresOfNode(scale)))
 	if err := out.ready(scale.Of(slices.Max(c.Nodes)).Connections(), true); err != nil {
 		return err

@@ -43,9 +43,8 @@ func (c *benchSurgeCmd) Run(ctx context.Context, s streams) error {
 	if c.Quick {
 		c.Duration = min(c.Duration, quickDuration)
 	}
-	run := scenario.Surge{Load: c.Load, Capacity: c.Capacity, Chats: scenario.Chats{
-		Preset: c.preset(s, reporting.Settings{}), Conversations: c.Conversations, Duration: c.Duration,
-	}}
+	run := scenario.Surge{Load: c.Load, Capacity: c.Capacity,
+		Preset: c.preset(s, reporting.Settings{}), Conversations: c.Conversations, Duration: c.Duration}
 	run.People.Patience = time.Minute
 	if c.Customers != scenario.Announced {
 		run.Settings.Customers = string(c.Customers)

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"parley/bench/measure"
 	"parley/bench/runner"
 	"parley/bench/scenario"
 )
@@ -25,10 +24,10 @@ func TestBenchFailsIfMessagesWentWrong(t *testing.T) {
 		fails  bool
 	}{
 		{&scenario.Report{}, false},
-		{&scenario.Report{Faults: measure.Faults{Lost: 1}}, true},
-		{&scenario.Report{Faults: measure.Faults{Failed: 1}}, true},
-		{&scenario.CrowdReport{Faults: measure.Faults{Duplicated: 1}}, true},
-		{&scenario.CrowdReport{Faults: measure.Faults{OutOfOrder: 1}}, true},
+		{&scenario.Report{Lost: 1}, true},
+		{&scenario.Report{Failed: 1}, true},
+		{&scenario.CrowdReport{Duplicated: 1}, true},
+		{&scenario.CrowdReport{OutOfOrder: 1}, true},
 	} {
 		var out strings.Builder
 		if err := new(reportFlags).tell(streams{Out: &out, Err: &out}, c.report); (err != nil) != c.fails || out.Len() == 0 {

@@ -48,7 +48,7 @@ func TestDrainReportsItsResult(t *testing.T) {
 			}))
 			defer ops.Close()
 			var out strings.Builder
-			drain := drainCmd{opsClient: opsClient{Ops: ops.Listener.Addr().String()}, Node: "b", Undo: tt.undo, Within: time.Minute}
+			drain := drainCmd{Ops: ops.Listener.Addr().String(), Node: "b", Undo: tt.undo, Within: time.Minute}
 			if err := drain.Run(t.Context(), streams{Out: &out}); err != nil || !strings.Contains(out.String(), tt.want) {
 				t.Errorf("output %q, error %v; want %q", &out, err, tt.want)
 			}

@@ -118,7 +118,7 @@ func cmdDemo(ts *testscript.TestScript, _ bool, args []string) {
 
 // lookPath finds the program that the scripts run.
 func lookPath(ts *testscript.TestScript) string {
-	for _, dir := range strings.Split(ts.Getenv("PATH"), string(os.PathListSeparator)) {
+	for dir := range strings.SplitSeq(ts.Getenv("PATH"), string(os.PathListSeparator)) {
 		if info, err := os.Stat(dir + "/parley"); err == nil && !info.IsDir() {
 			return dir + "/parley"
 		}

@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -149,9 +150,7 @@ func (r *recorder) request(w http.ResponseWriter, q *http.Request, pass http.Han
 	q.Body = io.NopCloser(bytes.NewReader(body))
 	answer := httptest.NewRecorder()
 	pass.ServeHTTP(answer, q)
-	for name, values := range answer.Header() {
-		w.Header()[name] = values
-	}
+	maps.Copy(w.Header(), answer.Header())
 	w.WriteHeader(answer.Code)
 	_, _ = w.Write(answer.Body.Bytes())
 	r.Lock()

@@ -185,7 +185,7 @@ func TestModelGetsTenArticles(t *testing.T) {
 
 func TestASuggestionStandsOut(t *testing.T) {
 	s := base(t)
-	for _, topic := range strings.Fields("fees limits colours statements interest points delivery design") {
+	for topic := range strings.FieldsSeq("fees limits colours statements interest points delivery design") {
 		do(t, s, event.Agent(sofia), put(&art.Article{Title: "Platinum credit card " + topic, Text: "Read on."}))
 	}
 	wantFirst(t, s, "Which fees has the platinum credit card?", "Platinum credit card fees")

@@ -45,7 +45,7 @@ func BotOf(v *conv.View) id.ID {
 	if v.GetBot() == nil {
 		return id.ID{}
 	}
-	c := core{fields: fields{status: v.Status, bot: v.Bot, reopenedAt: v.ReopenedAt, lastAgent: idOf(v.LastAgent)}}
+	c := core{status: v.Status, bot: v.Bot, reopenedAt: v.ReopenedAt, lastAgent: idOf(v.LastAgent)}
 	if c.withBot() || c.endedWithBot() {
 		return idOf(c.bot.Id)
 	}

@@ -50,13 +50,13 @@ func find(all []*conv.Invitation, is func(*conv.Invitation) bool) *conv.Invitati
 
 // TakesPart reports whether an agent takes part in a conversation that another agent owns.
 func TakesPart(v *conv.View, agent id.ID) bool {
-	c := core{fields: fields{invitations: v.GetInvitations()}}
+	c := core{invitations: v.GetInvitations()}
 	return c.takesPart(agent)
 }
 
 // Invited returns the open invitation of an agent, also to take the conversation over, or the agent's part in it; nil = none.
 func Invited(v *conv.View, agent id.ID) *conv.Invitation {
-	c := core{fields: fields{invitations: v.GetInvitations()}}
+	c := core{invitations: v.GetInvitations()}
 	return c.invited(agent)
 }
 

@@ -63,7 +63,7 @@ func (c *core) reranked(change func(*conv.Rank)) *conv.Rank {
 }
 
 // New returns a conversation that has not started.
-func New() *State { return &State{core: core{fields: fields{rank: &conv.Rank{}}}} }
+func New() *State { return &State{rank: &conv.Rank{}} }
 
 // Type describes conversations to their host.
 func Type() entity.Type {

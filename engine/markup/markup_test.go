@@ -70,7 +70,7 @@ func TestScriptsStayText(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, line := range strings.Split(string(data), "\n") {
+		for line := range strings.SplitSeq(string(data), "\n") {
 			for _, in := range []string{line, "[x](" + line + ")", "**" + line + "**\n- " + line + "\n- " + line + "\n> " + line} {
 				if rest := allowed.ReplaceAllString(messageHTML(in), ""); strings.ContainsAny(rest, "<>") {
 					t.Errorf("%q leaves %q", in, rest)

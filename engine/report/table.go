@@ -314,7 +314,7 @@ func (t *Table) openFor(queue id.ID, at, ms int64) int64 {
 func (t *Table) row(from int64, key string) *row {
 	at := rowKey{from, key}
 	if t.rows[at] == nil {
-		t.rows[at] = &row{Row: Row{From: from, Key: key}}
+		t.rows[at] = &row{From: from, Key: key}
 	}
 	return t.rows[at]
 }

@@ -20,7 +20,7 @@ type Script struct {
 // NewScript returns a simulation that begins at env.Now, with all agents offline. env has the configuration and the functions that decisions
 // use. Effects for entities whose kind is not in types are dropped. observe is called after each event of an entity that is not a queue.
 func NewScript(env entity.Env, types []entity.Type, observe func(id.Ref, event.Event)) *Script {
-	s := &simulation{Scenario: Scenario{Config: env.Config, Begin: env.Now}, env: env,
+	s := &simulation{Config: env.Config, Begin: env.Now, env: env,
 		hosts: map[id.Ref]*host{}, agents: map[id.ID]*member{}, pool: routing.NewPool(), timers: newTimers()}
 	c := &Script{s: s, types: map[id.Kind]*entity.Type{}, observe: observe}
 	for i := range types {

@@ -116,7 +116,7 @@ func start(o Options) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search, Feed: c.Feed, Eraser: c.Eraser}
+	n := &Node{Node: c.Actors, Texts: c.Search, Feed: c.Feed, Eraser: c.Eraser}
 	n.version = version
 	n.stop = sync.OnceFunc(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)

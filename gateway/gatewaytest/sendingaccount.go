@@ -16,7 +16,7 @@ import (
 func SendingAccount() protocol.PutMail {
 	return protocol.PutMail{
 		Inbox: id.Format(id.Inbox, Inbox),
-		SMTP:  &protocol.SMTP{MailServer: protocol.MailServer{Host: "mail.example"}, From: "help@shop.example"},
+		SMTP:  &protocol.SMTP{Host: "mail.example", From: "help@shop.example"},
 	}
 }
 

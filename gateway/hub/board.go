@@ -64,7 +64,7 @@ func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, wall *protoc
 		if w := b.agents[s]; w != nil && wall != nil && w.wall != nil && !w.wall.Export {
 			w.agents, w.wall, w.asked = agents, wall, true
 		} else {
-			b.agents[s] = &agentsWatcher{agentsKey: agentsKey{short: short}, agents: agents, wall: wall, asked: true}
+			b.agents[s] = &agentsWatcher{short: short, agents: agents, wall: wall, asked: true}
 		}
 	})
 }

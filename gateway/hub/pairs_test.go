@@ -61,7 +61,7 @@ func TestMarksThatWereMissedAreSent(t *testing.T) {
 			p.feed = &feed{hub: h, ref: id.Ref{Kind: id.Conversation, ID: id.ID{1: 1}}, to: p}
 			p.mu.view = view(3)
 			p.mu.marks = map[string]marks{id.Format(id.Agent, agent): {agents: protocol.MarksPush{Delivered: 5, Seen: test.told}}}
-			f := &Follow{topic: p, sub: e, Cursor: Cursor{Last: 2, Live: true}}
+			f := &Follow{topic: p, sub: e, Last: 2, Live: true}
 			p.mu.follows = []*Follow{f}
 			p.opened(view(test.now))
 			if f.Stale != test.missed || len(e.behind) == 1 != test.missed {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -186,10 +187,8 @@ func (o *out) fallBehind(f *hub.Follow) {
 	if f.Held {
 		return
 	}
-	for _, other := range o.mu.behind {
-		if other == f {
-			return
-		}
+	if slices.Contains(o.mu.behind, f) {
+		return
 	}
 	o.mu.behind = append(o.mu.behind, f)
 	o.start()

@@ -107,7 +107,7 @@ func (x *Index) filter(q *listing.Query) filter {
 	if q.Deleted {
 		f.deletedFor = x.opts.Now().Add(-conversation.RestoreWithin).Unix()
 	}
-	for _, w := range strings.Fields(spelling.Search(q.Text)) {
+	for w := range strings.FieldsSeq(spelling.Search(q.Text)) {
 		f.words = append(f.words, wordOf(w))
 	}
 	for _, a := range q.Attributes {

@@ -80,7 +80,7 @@ func TestWhatABotsTokenAllows(t *testing.T) {
 				r.refused(r.robin, c.Name, nil, protocol.Forbidden)
 			}
 		}
-		r.refused(r.robin, "label", protocol.Relabel{Described: protocol.Described{Contact: r.row(conv).Contact}}, protocol.Forbidden)
+		r.refused(r.robin, "label", protocol.Relabel{Contact: r.row(conv).Contact}, protocol.Forbidden)
 		done[any](r, r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
 
 		self, _ := id.Parse(id.Bot, r.bot.ID)

@@ -136,7 +136,7 @@ func TestRequestsGoThroughTheProxy(t *testing.T) {
 			t.Error("each request waits for DNS")
 		}
 	}
-	untrusting := outgoing.New(outgoing.Options{Network: outgoing.Network{Proxy: network.Proxy}})
+	untrusting := outgoing.New(outgoing.Options{Proxy: network.Proxy})
 	if _, err := untrusting.Post(t.Context(), outgoing.Signed{URL: "https://crm.example.com"}); !errors.As(err, new(x509.UnknownAuthorityError)) {
 		t.Errorf("without the authority: %v", err)
 	}
@@ -145,7 +145,7 @@ func TestRequestsGoThroughTheProxy(t *testing.T) {
 func TestPrivateAddressesAreRefusedBehindAProxy(t *testing.T) {
 	proxy := outgoingtest.StartProxy(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { t.Errorf("the proxy was asked for %s", r.Host) }))
 	_, port, _ := net.SplitHostPort(strings.TrimPrefix(proxy.URL, "http://"))
-	c := outgoing.New(outgoing.Options{Network: outgoing.Network{Proxy: newProxy(t, proxy.URL, "")}, Allow: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")}})
+	c := outgoing.New(outgoing.Options{Proxy: newProxy(t, proxy.URL, ""), Allow: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")}})
 	for _, host := range []string{"127.0.0.1", "localhost", "127.1", "2130706433", "0X7F000001", "0177.0.0.1", "127.0.0.1.", "１２７.0.0.1"} { // all are the proxy itself
 		if _, err := c.Post(t.Context(), outgoing.Signed{URL: "http://" + host + ":" + port}); !errors.As(err, new(*outgoing.RefusedError)) {
 			t.Errorf("%s: %v", host, err)
@@ -185,7 +185,7 @@ func TestErrorsNameTheProxyAndNotItsPassword(t *testing.T) {
 			var log strings.Builder
 			proxy := newProxy(t, "http://"+c.user+address, "")
 			proxy.Logger = slog.New(slog.NewTextHandler(&log, nil))
-			client := outgoing.New(outgoing.Options{Network: outgoing.Network{Proxy: proxy}})
+			client := outgoing.New(outgoing.Options{Proxy: proxy})
 			var err error
 			for range 2 {
 				if _, err = client.HTTP(0).Post(c.scheme+"://crm.test", "", io.MultiReader()); err == nil {

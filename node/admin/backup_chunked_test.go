@@ -27,8 +27,8 @@ func TestABackupThatIsNotDueNeedsNoLock(t *testing.T) {
 			_ = json.NewEncoder(w).Encode([]BackupRecord{recordNamed(to, name, listed)})
 		}))
 		_, err := Client{Addr: node.URL}.CreateChunkedBackup(t.Context(), ChunkedOptions{
-			BackupOptions: BackupOptions{To: to, Now: time.Now},
-			Rand:          rand.Reader, Due: func([]BackupRecord) bool { return false },
+			To: to, Now: time.Now,
+			Rand: rand.Reader, Due: func([]BackupRecord) bool { return false },
 		})
 		node.Close()
 		if errors.Is(err, ErrNotDue) != nothingToDo {

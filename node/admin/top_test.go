@@ -12,7 +12,7 @@ import (
 
 func TestGatherTop(t *testing.T) {
 	node := func(name string, alive bool) member.Member {
-		return member.Member{Info: member.Info{Name: name, State: member.Serving}, Alive: alive}
+		return member.Member{Name: name, State: member.Serving, Alive: alive}
 	}
 	replaced := node("replaced", false)
 	replaced.Replaced = true

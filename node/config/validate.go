@@ -65,7 +65,7 @@ func (c Config) Validate() error {
 	if problem := publicFault(c.PublicURL); problem != "" {
 		add("public_url", "%s", problem)
 	}
-	for _, s := range strings.Fields(c.PushServices) {
+	for s := range strings.FieldsSeq(c.PushServices) {
 		if !hosts.MatchString(s) {
 			add("push_services", "%q is not a host such as push.example.com or *.push.example.com", s)
 		}

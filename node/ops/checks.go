@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -90,9 +91,7 @@ func (c *Checks) Run(ctx context.Context) []Result {
 	defer cancel()
 	c.mu.Lock()
 	checks := make(map[string]Check, len(c.mu.byName))
-	for name, check := range c.mu.byName {
-		checks[name] = check
-	}
+	maps.Copy(checks, c.mu.byName)
 	draining := c.mu.draining
 	results := []Result{}
 	for name, note := range c.mu.notes {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"parley/actors"
-	"parley/cluster/feed"
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
 	"parley/engine/id"
@@ -84,7 +83,7 @@ func TestLastLine(t *testing.T) {
 		}, "", "a is degraded: disk full; b is draining; the clock of c is off"},
 		{"network, keys and indexes", func(_ *status.Input, c *rebalancer.Status) {
 			c.Detours, c.Rotation = []rebalancer.DetourStatus{{Nodes: [2]string{"a", "b"}}}, &rebalancer.RotationStatus{}
-			c.Consumers = []rebalancer.ConsumerStatus{{Node: "a"}, {Node: "b", Consumer: feed.Consumer{Name: "list", Error: "full"}}}
+			c.Consumers = []rebalancer.ConsumerStatus{{Node: "a"}, {Node: "b", Name: "list", Error: "full"}}
 		}, "", "a and b do not reach each other directly; a rotation of the keys is not complete; the index list fails on b"},
 		{"warnings", func(in *status.Input, _ *rebalancer.Status) {
 			in.Reports[0].Warnings = map[string]string{"new": "it\r\n\x1bfails. Repair it"}

@@ -37,7 +37,7 @@ func newField[T any](name string, t dataType, value func(*T) any) field[T] {
 
 // nameField has the name of what the previous column identifies.
 func nameField[T any](name string, t dataType) field[T] {
-	return field[T]{column: column{name: name, dataType: t, namesPrevious: true}}
+	return field[T]{name: name, dataType: t, namesPrevious: true}
 }
 
 func columnsOf[T any](fields []field[T]) (columns []column) {

@@ -23,12 +23,12 @@ func TestAProgramWorksWithoutOwningTheConversation(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		key, bot := r.Program(protocol.CreateAPIKey{Name: "Order desk", Role: "agent"})
 		admin, want := r.As(service.Administrator), protocol.Named{ID: key, Name: "Order desk"}
-		Do[protocol.VersionOK](admin, "put_label", protocol.PutLabel{Label: protocol.Label{Name: "Late"}})
+		Do[protocol.VersionOK](admin, "put_label", protocol.PutLabel{Name: "Late"})
 		conv := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Where is my parcel?"}).Conv
 		if rows := Do[protocol.ListOK](bot, "list", protocol.List{}).Rows; len(rows) != 1 || rows[0].Conv != conv {
 			t.Fatalf("the program lists %+v", rows)
 		}
-		Do[protocol.Empty](bot, "label", protocol.Relabel{Described: protocol.Described{Conv: conv}, Add: []string{"Late"}})
+		Do[protocol.Empty](bot, "label", protocol.Relabel{Conv: conv, Add: []string{"Late"}})
 		Do[protocol.SendOK](bot, "note", protocol.Send{Conv: conv, Text: "secret"})
 		Do[protocol.SendOK](bot, "send", protocol.Send{Conv: conv, Text: "On Monday."})
 		row := Do[protocol.RowOK](bot, "view", protocol.OfConv{Conv: conv}).Row
@@ -146,7 +146,7 @@ func TestAKeyFromCreationToRevocation(t *testing.T) {
 func TestAKeyHasNoMoreThanItsCreator(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		queue, until := id.Format(id.Queue, gatewaytest.Queue), time.Now().Add(time.Hour).UnixMilli()
-		sales := Do[protocol.VersionOK](r.As(service.Administrator), "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}}).ID
+		sales := Do[protocol.VersionOK](r.As(service.Administrator), "put_queue", protocol.PutQueue{Name: "Sales"}).ID
 		_, creator := r.Program(protocol.CreateAPIKey{Name: "Deployment", Role: "administrator", Permissions: []string{"api_key.manage", "conversation.read"}, Queues: []string{queue}, Until: until})
 		for _, test := range []struct {
 			name       string
@@ -226,7 +226,7 @@ func TestOnlyThePermissionToReadShowsMessages(t *testing.T) {
 func TestAnAdministratorsKeyChangesItsQueuesOnly(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		support, ana := id.Format(id.Queue, gatewaytest.Queue), id.Format(id.Agent, gatewaytest.Ana)
-		sales := Do[protocol.VersionOK](r.As(service.Administrator), "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}}).ID
+		sales := Do[protocol.VersionOK](r.As(service.Administrator), "put_queue", protocol.PutQueue{Name: "Sales"}).ID
 		_, bot := r.Program(protocol.CreateAPIKey{Name: "Roster", Role: "administrator", Permissions: []string{"queue.manage"}, Queues: []string{sales}})
 		for queue, want := range map[string]string{sales: "", support: protocol.Forbidden} {
 			for cmd, body := range map[string]any{
@@ -245,7 +245,7 @@ func TestAnAdministratorsKeyChangesItsQueuesOnly(t *testing.T) {
 func TestATicketWithoutAnInboxGoesToAQueueOfTheKey(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		admin := r.As(service.Administrator)
-		sales := Do[protocol.VersionOK](admin, "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}}).ID
+		sales := Do[protocol.VersionOK](admin, "put_queue", protocol.PutQueue{Name: "Sales"}).ID
 		Do[protocol.VersionOK](admin, "put_inbox", []byte(`{"name":"Sales","style":"live","queue":"`+sales+`"}`))
 		for _, queue := range []string{sales, id.Format(id.Queue, gatewaytest.Queue)} {
 			_, bot := r.Program(protocol.CreateAPIKey{Name: "Script", Role: "agent", Queues: []string{queue}})

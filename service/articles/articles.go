@@ -121,12 +121,10 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 func articleRow(f *art.Found, reader *service.Caller) protocol.ArticleRow {
 	a := f.Article
 	row := protocol.ArticleRow{
-		ID: id.Format(id.Articles, id.FromBytes(a.Id)),
-		Article: protocol.Article{
-			Title: a.Title, Text: a.Text, Language: a.Language,
-			Inbox: id.Format(id.Inbox, id.FromBytes(a.Inbox)),
-			State: protocol.Word(a.Visibility.String()),
-		},
+		ID:    id.Format(id.Articles, id.FromBytes(a.Id)),
+		Title: a.Title, Text: a.Text, Language: a.Language,
+		Inbox:     id.Format(id.Inbox, id.FromBytes(a.Inbox)),
+		State:     protocol.Word(a.Visibility.String()),
 		Version:   f.Version,
 		Cursor:    base64.RawURLEncoding.EncodeToString(f.After),
 		Suggested: f.Suggested, Solved: f.Solved, Helpful: f.Helpful, Unhelpful: f.Unhelpful,

@@ -19,7 +19,7 @@ import (
 func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		boss := r.As(service.Supervisor)
-		Do[protocol.OfArticle](boss, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returning an item", Text: "Send it back."}})
+		Do[protocol.OfArticle](boss, "put_article", protocol.PutArticle{Title: "Returning an item", Text: "Send it back."})
 		asks := func(customer byte) string {
 			return Do[protocol.SuggestOK](r.Visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"}).Arrival
 		}
@@ -29,7 +29,7 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 		admin, on := r.As(service.Administrator), true
 		config := Do[protocol.ConfigOK](admin, "config", protocol.Empty{})
 		suggesting := protocol.InboxConfig{ID: id.Format(id.Inbox, gatewaytest.Inbox), Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: &on}
-		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: suggesting, Expected: protocol.Expected{Expect: config.Version}})
+		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: suggesting, Expect: config.Version})
 		old := asks(1)
 		r.Pass(30 * time.Minute)
 		fresh, changed := asks(2), asks(3)
@@ -67,9 +67,9 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 func TestAnArrivalEndsWithItsKey(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		admin := r.As(service.Administrator)
-		Do[protocol.OfArticle](admin, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returning an item", Text: "Send it back."}})
-		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: protocol.InboxConfig{
-			ID: id.Format(id.Inbox, gatewaytest.Inbox), Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: new(true)}})
+		Do[protocol.OfArticle](admin, "put_article", protocol.PutArticle{Title: "Returning an item", Text: "Send it back."})
+		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{
+			ID: id.Format(id.Inbox, gatewaytest.Inbox), Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: new(true)})
 		asks := func(customer byte) string {
 			r.Pass(time.Second)
 			return Do[protocol.SuggestOK](r.Visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"}).Arrival
@@ -102,7 +102,7 @@ func TestPutArticleExpectsAVersion(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		boss := r.As(service.Supervisor)
 		put := func(article, expect, text string) Answer {
-			return boss.Call("put_article", protocol.PutArticle{ID: article, Expect: expect, Article: protocol.Article{Title: "Invoices", Text: text}})
+			return boss.Call("put_article", protocol.PutArticle{ID: article, Expect: expect, Title: "Invoices", Text: text})
 		}
 		Must[protocol.OfArticle](t, put("", "", "Another one"))
 		article := Must[protocol.OfArticle](t, put("", "", "14 days")).Article

@@ -76,7 +76,7 @@ func TestArticleIsSentAsCardAndLink(t *testing.T) {
 					t.Errorf("%s: text %q is shown as %s", title, m.Text, html)
 				}
 			}
-			renamed := protocol.PutArticle{ID: article, Article: protocol.Article{Title: "Renamed", Text: "Text"}}
+			renamed := protocol.PutArticle{ID: article, Title: "Renamed", Text: "Text"}
 			Do[protocol.OfArticle](r.As(service.Supervisor), "put_article", renamed)
 			if again := Must[protocol.SendOK](t, agent.CallKey(key, "send", send)); again.Seq != sent.Seq {
 				t.Errorf("a repetition has the seq %d, want %d", again.Seq, sent.Seq)

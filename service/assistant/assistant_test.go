@@ -31,7 +31,7 @@ type rig struct {
 }
 
 func newRig(script ...string) *rig {
-	r := &rig{Assistant: assistant.Assistant{Name: "Ada", Instructions: "Be formal.", MaxLength: 1000}}
+	r := &rig{Name: "Ada", Instructions: "Be formal.", MaxLength: 1000}
 	r.Complete = func(_ context.Context, req openai.Request) (openai.Completion, error) {
 		if r.prompts = append(r.prompts, req.Messages); len(r.prompts) > len(script) {
 			return openai.Completion{}, errors.New("the script has ended")

@@ -284,7 +284,7 @@ var inline = regexp.MustCompile("`(\\{\"[^`]*)`")
 func TestExamplesOfThePage(t *testing.T) {
 	text := read(t)
 	n := 0
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		switch {
 		case strings.HasPrefix(line, "> "):
 			n++

@@ -68,9 +68,9 @@ func TestListInPages(t *testing.T) {
 func TestListsShowLabelsAndPriority(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		label := id.Format(id.Label, id.ID{15: 1})
-		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "Refund"}})
+		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{ID: label, Name: "Refund"})
 		c := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
-		Do[protocol.Empty](r.As(service.Agent), "label", protocol.Relabel{Described: protocol.Described{Conv: c}, Add: []string{label}})
+		Do[protocol.Empty](r.As(service.Agent), "label", protocol.Relabel{Conv: c, Add: []string{label}})
 		Do[protocol.Empty](r.As(service.Agent), "set_priority", protocol.SetPriority{Conv: c, Priority: "urgent"})
 		row := Do[protocol.ListOK](r.As(service.Agent), "list", protocol.List{}).Rows[0]
 		if !slices.Equal(row.Labels, []string{label}) || row.Priority != "urgent" {
@@ -269,7 +269,7 @@ func TestListsByColumnAndFilter(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		agent, supervisor := r.As(service.Agent), r.As(service.Supervisor)
 		vip := id.Format(id.Label, id.ID{15: 1})
-		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: vip, Name: "VIP"}})
+		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{ID: vip, Name: "VIP"})
 		names := map[string]string{}
 		for n, name := range []string{"Zoë", "Anna", "anna", "Émile"} {
 			began := Do[protocol.StartOK](r.Visitor(byte(n+1)), "start", protocol.Start{Text: "Where is my order?", Name: name, Email: name[:1] + "@example.org"})
@@ -277,7 +277,7 @@ func TestListsByColumnAndFilter(t *testing.T) {
 			if name == "Anna" {
 				r.Node.Connect(gatewaytest.Ana)
 				Do[protocol.Empty](agent, "pick", protocol.OfConv{Conv: began.Conv})
-				Do[protocol.Empty](agent, "label", protocol.Relabel{Described: protocol.Described{Conv: began.Conv}, Add: []string{vip}})
+				Do[protocol.Empty](agent, "label", protocol.Relabel{Conv: began.Conv, Add: []string{vip}})
 			}
 			r.Pass(2 * time.Second)
 		}

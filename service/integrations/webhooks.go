@@ -68,8 +68,8 @@ func (svc *Service) listWebhooks(ctx context.Context, x *service.Exec, _ *protoc
 	for n, deliveries := range svc.deliveries(ctx, all) {
 		i, w := all[n], all[n].GetWebhook()
 		ok.Webhooks[n] = protocol.Webhook{
-			PutWebhook: protocol.PutWebhook{ID: i.Ref().String(), Name: i.Name, URL: i.Url, Events: w.Events, Notes: w.Notes, Disabled: i.Disabled},
-			StoppedAt:  w.StoppedAt, StoppedWhy: w.StoppedWhy, Deliveries: deliveries, Resend: resends[n],
+			ID: i.Ref().String(), Name: i.Name, URL: i.Url, Events: w.Events, Notes: w.Notes, Disabled: i.Disabled,
+			StoppedAt: w.StoppedAt, StoppedWhy: w.StoppedWhy, Deliveries: deliveries, Resend: resends[n],
 		}
 	}
 	return ok, nil

@@ -43,7 +43,7 @@ func TestHistoryHasTheWholeVersionsOfOneObject(t *testing.T) {
 		}
 		r.Pass(time.Second)
 		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{Inbox: inbox.ID, SMTP: &protocol.SMTP{
-			MailServer: protocol.MailServer{Host: "mail.example", User: "shop", Password: "canary"}, From: "help@shop.example"}})
+			Host: "mail.example", User: "shop", Password: "canary", From: "help@shop.example"}})
 
 		if got, want := versions(t, admin, inbox.ID, "greeting")[:4], []any{nil, "Hey", "Hi", long}; fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Errorf("greetings, after the mailbox: %.40v", got)

@@ -209,8 +209,8 @@ func sortedGroups(b *protocol.Reports, figures []*figure, config *centre.Config)
 			if groups[r.Key] == nil {
 				name := groupName(f.query.By, r.Key, config)
 				groups[r.Key] = &rankedGroup{
-					ReportGroup: protocol.ReportGroup{Key: r.Key, Name: name},
-					sortName:    spelling.SortKey(cmp.Or(name, r.Key)),
+					Key: r.Key, Name: name,
+					sortName: spelling.SortKey(cmp.Or(name, r.Key)),
 				}
 			}
 		}

@@ -83,7 +83,7 @@ func divide(field string, value reflect.Value) (parts []hashedPart) {
 		}
 		return []hashedPart{hashPart(part)}
 	}
-	for _, ending := range strings.Split(idEndings, "") {
+	for ending := range strings.SplitSeq(idEndings, "") {
 		some := []any{}
 		for _, element := range value.Seq2() {
 			if strings.HasSuffix(element.FieldByName("ID").String(), ending) {

@@ -21,7 +21,7 @@ func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {
 		mailboxes := func(as *Client) []protocol.Mailbox {
 			return Do[protocol.MailboxesOK](as, "mailboxes", protocol.Empty{}).Mailboxes
 		}
-		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{Inbox: inbox, IMAP: &protocol.IMAP{MailServer: protocol.MailServer{Host: "mail.example", User: "help", Password: "x"}}})
+		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{Inbox: inbox, IMAP: &protocol.IMAP{Host: "mail.example", User: "help", Password: "x"}})
 		if all := mailboxes(admin); len(all) != 1 || all[0].FailingSince != 0 {
 			t.Errorf("a mailbox that was never read: %+v", all)
 		}
@@ -40,7 +40,7 @@ func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {
 			}
 		}
 		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{
-			Inbox: inbox, IMAP: &protocol.IMAP{}, SMTP: &protocol.SMTP{MailServer: protocol.MailServer{Host: "mail.example"}, From: "help@shop.example"},
+			Inbox: inbox, IMAP: &protocol.IMAP{}, SMTP: &protocol.SMTP{Host: "mail.example", From: "help@shop.example"},
 		})
 		for as, want := range map[*Client]string{admin: "daily limit", supervisor: ""} {
 			if m := mailboxes(as)[0]; m.NotSendingSince != 8 || m.NotSendingWhy != want || m.FailingSince != 0 || m.Held != nil {

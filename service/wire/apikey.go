@@ -9,9 +9,9 @@ import (
 // APIKey returns a key without its last use.
 func APIKey(k *centre.APIKey, c *centre.Config) protocol.APIKey {
 	out := protocol.APIKey{
-		ID:           id.Format(id.APIKey, id.FromBytes(k.Id)),
-		CreateAPIKey: protocol.CreateAPIKey{Name: k.Name, Role: RoleWord(k.Role), Permissions: k.Permissions, Until: k.Until},
-		CreatedBy:    Named(id.FromBytes(k.CreatedBy), c), CreatedAt: k.CreatedAt,
+		ID:   id.Format(id.APIKey, id.FromBytes(k.Id)),
+		Name: k.Name, Role: RoleWord(k.Role), Permissions: k.Permissions, Until: k.Until,
+		CreatedBy: Named(id.FromBytes(k.CreatedBy), c), CreatedAt: k.CreatedAt,
 	}
 	for _, q := range k.Queues {
 		out.Queues = append(out.Queues, id.Format(id.Queue, id.FromBytes(q)))

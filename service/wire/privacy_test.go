@@ -101,8 +101,8 @@ func (m *marks) config() *centre.Config {
 	c := &centre.Config{}
 	for range 2 { // the objects name others
 		all := reflect.ValueOf(c).Elem()
-		for i := range all.NumField() {
-			f := all.Field(i)
+		for _, f := range all.Fields() {
+			f := f
 			switch {
 			case !f.CanSet():
 			case f.Kind() == reflect.Pointer:

@@ -44,7 +44,7 @@ func (*members) SetVersion(int) {}
 func (m *members) hear(n *Node, state member.State) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	now := member.Member{Info: member.Info{ID: n.ID, Name: n.addr, State: state}, Alive: !n.Down(), Since: time.Now()}
+	now := member.Member{ID: n.ID, Name: n.addr, State: state, Alive: !n.Down(), Since: time.Now()}
 	all := slices.Clone(m.mu.view.Members)
 	if i := slices.IndexFunc(all, func(old member.Member) bool { return old.ID == n.ID }); i < 0 {
 		all = append(all, now)

@@ -107,7 +107,7 @@ func (h *Host) Start() error {
 		}
 		h.mu.led[shard].term = hard.Term
 		writes[shard] = journal.LogWrite{Shard: uint16(shard), Hard: &hard}
-		first[shard] = &item{Committed: journal.Committed{Shard: uint16(shard)}}
+		first[shard] = &item{Shard: uint16(shard)}
 	}
 	h.mu.Unlock()
 	if err := h.Write(writes, true); err != nil { // the error has stopped the host, which needs the lock
@@ -186,7 +186,7 @@ func (h *Host) Propose(p journal.Proposal) error {
 	}
 	l.batches++
 	l.bytes += len(payload)
-	h.mu.items = append(h.mu.items, &item{Committed: journal.Committed{Shard: b.Shard, Entry: journal.LogEntry{Payload: payload}, Batch: b}, done: p.Done})
+	h.mu.items = append(h.mu.items, &item{Shard: b.Shard, Entry: journal.LogEntry{Payload: payload}, Batch: b, done: p.Done})
 	h.signal()
 	return nil
 }
@@ -210,7 +210,7 @@ func (h *Host) ReadIndex(shard uint16, term uint64, done func(error)) {
 func (h *Host) Purge(ctx context.Context, shard uint16, upTo uint64) error {
 	cut := make(chan struct{})
 	h.mu.Lock()
-	h.mu.items = append(h.mu.items, &item{Committed: journal.Committed{Shard: shard}, cut: upTo, done: func(journal.Result) { close(cut) }})
+	h.mu.items = append(h.mu.items, &item{Shard: shard, cut: upTo, done: func(journal.Result) { close(cut) }})
 	h.signal()
 	h.mu.Unlock()
 	select {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"math/rand/v2"
 	"net"
 	"strings"
@@ -139,9 +140,7 @@ func TestRefused(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			m := fstest.MapFS{}
-			for name, file := range f.MapFS {
-				m[name] = file
-			}
+			maps.Copy(m, f.MapFS)
 			c.change(m)
 			if _, err := keys.Load(m, c.node); !errors.Is(err, c.want) {
 				t.Errorf("got %v, want %v", err, c.want)

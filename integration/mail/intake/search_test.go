@@ -23,7 +23,7 @@ func TestWordFormsAreFoundInEMails(t *testing.T) {
 			row := strings.Split(line, "\t")
 			r.take(r.mail(ann, "help@shop.example", row[2], "Content-Type: text/plain; charset=utf-8", "Content-Language: "+row[1]), "")
 			q := &listing.Search{Viewer: gatewaytest.Ana.Bytes(), Limit: 10}
-			for _, word := range strings.Fields(row[3]) {
+			for word := range strings.FieldsSeq(row[3]) {
 				q.Clauses = append(q.Clauses, &listing.Clause{Text: word})
 			}
 			for _, wait := range []time.Duration{2 * time.Second, 2 * time.Minute} {

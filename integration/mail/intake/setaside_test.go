@@ -75,7 +75,7 @@ func convID(v *conv.View) string { return id.Format(id.Conversation, id.FromByte
 // original returns the original of a message, or nil.
 func (r *rig) original(c string, seq uint64) []byte {
 	r.t.Helper()
-	ok, err := r.run("original_mail", protocol.OriginalMail{OfMessage: protocol.OfMessage{Conv: c, Seq: seq}, Format: "eml"})
+	ok, err := r.run("original_mail", protocol.OriginalMail{Conv: c, Seq: seq, Format: "eml"})
 	switch {
 	case err == nil:
 		return ok.(*service.Download).Mail

@@ -120,7 +120,7 @@ type rtfReader struct {
 
 // textOfRTF returns the text of a message in RTF. Outlook puts the HTML of a message into RTF (MS-OXRTFEX); then the HTML is returned.
 func textOfRTF(rtf []byte) (text string, isHTML bool) {
-	r := &rtfReader{rtfGroup: rtfGroup{after: 1}, pages: map[int]int{}, page: 1252}
+	r := &rtfReader{after: 1, pages: map[int]int{}, page: 1252}
 	for len(rtf) > 0 {
 		c := rtf[0]
 		rtf = rtf[1:]

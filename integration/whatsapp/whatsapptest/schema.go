@@ -3,6 +3,7 @@ package whatsapptest
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -91,9 +92,7 @@ func byType(types map[string]fields) schema {
 			return fmt.Errorf("the type %q is unknown", name)
 		}
 		want := fields{"type": pattern(name)}
-		for field, check := range types[name] {
-			want[field] = check
-		}
+		maps.Copy(want, types[name])
 		return object(want)(v)
 	}
 }

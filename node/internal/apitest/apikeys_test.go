@@ -73,9 +73,9 @@ func TestTheBodyDecidesWhichPermissionIsNeeded(t *testing.T) {
 			body        any
 			code, lacks string
 		}{
-			{"conversation.label", "label", protocol.Relabel{Described: protocol.Described{Contact: contact}}, protocol.Forbidden, "contact.edit"},
-			{"contact.edit", "label", protocol.Relabel{Described: protocol.Described{Conv: conv}}, protocol.Forbidden, "conversation.label"},
-			{"contact.edit", "label", protocol.Relabel{Described: protocol.Described{Contact: contact}}, "", ""},
+			{"conversation.label", "label", protocol.Relabel{Contact: contact}, protocol.Forbidden, "contact.edit"},
+			{"contact.edit", "label", protocol.Relabel{Conv: conv}, protocol.Forbidden, "conversation.label"},
+			{"contact.edit", "label", protocol.Relabel{Contact: contact}, "", ""},
 			{"conversation.reply", "send", protocol.Send{Conv: conv, Text: "Done", Actions: []protocol.Action{{Do: "set_status", Value: "resolved"}}}, protocol.Forbidden, "conversation.resolve"},
 			{"conversation.read", "list", protocol.List{Deleted: true}, protocol.Forbidden, "conversation.delete"},
 			{"conversation.read", "presence", protocol.SetPresence{State: "call", Agent: ana}, protocol.Forbidden, "agent.supervise"},
@@ -106,8 +106,8 @@ func TestAKeyReachesItsQueuesOnly(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRigWithLists(t)
 		admin, support := r.as(service.Administrator), id.Format(id.Queue, gatewaytest.Queue)
-		must[protocol.VersionOK](t, r.call(admin, "put_settings", protocol.PutSettings{Settings: protocol.Settings{OpenConversations: new(true)}}))
-		sales := must[protocol.VersionOK](t, r.call(admin, "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}})).ID
+		must[protocol.VersionOK](t, r.call(admin, "put_settings", protocol.PutSettings{OpenConversations: new(true)}))
+		sales := must[protocol.VersionOK](t, r.call(admin, "put_queue", protocol.PutQueue{Name: "Sales"})).ID
 		must[protocol.VersionOK](t, r.call(admin, "put_member", protocol.PutMember{Queue: sales, Agent: id.Format(id.Agent, gatewaytest.Bo)}))
 		_, bot := r.program(t, protocol.CreateAPIKey{Name: "Sales desk", Role: "supervisor", Queues: []string{sales}})
 		hidden := r.Node.Begin(id.ID{1: 9}, "Cy", "Hello")

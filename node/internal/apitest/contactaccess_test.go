@@ -126,8 +126,8 @@ func TestAnEnteredTicketGivesNoAccessToTheCustomer(t *testing.T) {
 		t, hr, her := h.t, h.mail(hrInbox, eva, "Eva Secret", nil), h.record(eva).String()
 		file := must[protocol.FileOK](t, h.upload(h.admin, hr, "pay.txt", []byte("Secret"))).File
 		h.expect("", h.admin, "note", protocol.Send{Conv: hr, Text: "Secret", Files: []protocol.File{file}})
-		label := must[protocol.VersionOK](t, h.ask(h.admin, "put_label", protocol.PutLabel{Label: protocol.Label{Name: "Ill"}})).ID
-		h.expect("", h.admin, "label", protocol.Relabel{Described: protocol.Described{Contact: her}, Add: []string{label}})
+		label := must[protocol.VersionOK](t, h.ask(h.admin, "put_label", protocol.PutLabel{Name: "Ill"})).ID
+		h.expect("", h.admin, "label", protocol.Relabel{Contact: her, Add: []string{label}})
 
 		own := h.ticket(h.agent, protocol.Ticket{Email: eva})
 		h.pick(own)
@@ -151,7 +151,7 @@ func TestAnEnteredTicketGivesNoAccessToTheCustomer(t *testing.T) {
 				t.Errorf("the file: %s", a.body)
 			}
 			h.expect(protocol.Forbidden, who, "edit_contact", protocol.EditContact{Contact: her, Email: "other@example.org"})
-			h.expect(protocol.Forbidden, who, "label", protocol.Relabel{Described: protocol.Described{Contact: her}, Remove: []string{label}})
+			h.expect(protocol.Forbidden, who, "label", protocol.Relabel{Contact: her, Remove: []string{label}})
 			h.expect(protocol.Forbidden, who, "ban", protocol.PutBan{Contact: her, Reason: "Spam"})
 		}
 		if c := h.card(h.admin, eva); c.Name != "Eva Secret" || c.Email != eva {

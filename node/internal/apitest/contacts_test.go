@@ -44,13 +44,13 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 
 // An inbox has its own limits for new conversations, and says so to whoever reaches one.
 func TestF31AnInboxLimitsNewConversations(t *testing.T) {
-	for setting, limits := range map[string]protocol.InboxConfig{"address_starts": {AddressStarts: ptr(2)}, "inbox_starts": {InboxStarts: ptr(2)}, "visitor_starts": {VisitorStarts: ptr(4)}} {
+	for setting, limits := range map[string]protocol.InboxConfig{"address_starts": {AddressStarts: new(int32(2))}, "inbox_starts": {InboxStarts: new(int32(2))}, "visitor_starts": {VisitorStarts: ptr(4)}} {
 		t.Run(setting, func(t *testing.T) {
 			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				limits.ID, limits.Name, limits.Style, limits.Queue, limits.Anonymous = inbox, "Shop", "messaging", id.Format(id.Queue, gatewaytest.Queue), true
 				version := must[protocol.ConfigOK](t, r.call(r.as(service.Administrator), "config", protocol.Empty{})).Version
-				must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_inbox", protocol.PutInbox{InboxConfig: limits, Expected: protocol.Expected{Expect: version}}))
+				must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_inbox", protocol.PutInbox{InboxConfig: limits, Expect: version}))
 				for n := range 3 {
 					who := visitor(byte(n + 1))
 					if setting == "visitor_starts" {
@@ -74,5 +74,3 @@ func TestF31AnInboxLimitsNewConversations(t *testing.T) {
 		})
 	}
 }
-
-func ptr(n int32) *int32 { return &n }

@@ -189,7 +189,7 @@ func TestHelpCentreHasReadableAddresses(t *testing.T) {
 		h.open("/" + second + "?lang=es").shows("By invoice.")
 		isAt(second + "-como-pago?lang=es")
 
-		renamed := protocol.PutArticle{ID: first, Article: protocol.Article{Title: "支付", Text: "Text"}}
+		renamed := protocol.PutArticle{ID: first, Title: "支付", Text: "Text"}
 		must[protocol.OfArticle](t, h.rig.call(h.editor, "put_article", renamed))
 		name := first + "-%E6%94%AF%E4%BB%98"
 		h.open("/" + first + "-como-pago").shows(`rel="canonical" href="` + name + `"`)

@@ -27,7 +27,7 @@ func TestEmailAccountsOverREST(t *testing.T) {
 			}
 		}
 		a := h.rest("put_mail", protocol.PutMail{Inbox: inbox, SMTP: &protocol.SMTP{
-			MailServer: protocol.MailServer{Host: "mail.example"}, From: "help@shop.example", DKIMSelector: "p1", DKIMKey: "a key",
+			Host: "mail.example", From: "help@shop.example", DKIMSelector: "p1", DKIMKey: "a key",
 		}}, "", admin)
 		if !strings.Contains(string(a.body), "smtp.dkim_key") {
 			t.Errorf("a key that cannot sign: %d %s", a.status, a.body)

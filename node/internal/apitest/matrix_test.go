@@ -121,7 +121,7 @@ func bodyOf(cmd, conv, contact string) any {
 		"lock_import", "lock_tables", "record_tables":
 		return protocol.Empty{}
 	case "original_mail":
-		return protocol.OriginalMail{OfMessage: protocol.OfMessage{Conv: conv, Seq: 2}, Format: "eml"}
+		return protocol.OriginalMail{Conv: conv, Seq: 2, Format: "eml"}
 	case "set_aside_original":
 		return protocol.SetAsideOriginal{ID: id.Format(id.SetAside, id.ID{1: 1}), Format: "eml"}
 	case "accept_mail":
@@ -233,11 +233,11 @@ func bodyOf(cmd, conv, contact string) any {
 	case "visit":
 		return protocol.Visit{Conv: conv, Page: "https://shop.example/tents"}
 	case "put_settings":
-		return protocol.PutSettings{Settings: protocol.Settings{Name: "Acme"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutSettings{Name: "Acme", Expect: 1}
 	case "put_pool":
-		return protocol.PutPool{Pool: protocol.Pool{ID: id.Format(id.Pool, gatewaytest.Pool), Name: "All"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutPool{ID: id.Format(id.Pool, gatewaytest.Pool), Name: "All", Expect: 1}
 	case "put_queue":
-		return protocol.PutQueue{Queue: protocol.Queue{ID: id.Format(id.Queue, gatewaytest.Queue), Name: "Support", Pool: id.Format(id.Pool, gatewaytest.Pool)}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutQueue{ID: id.Format(id.Queue, gatewaytest.Queue), Name: "Support", Pool: id.Format(id.Pool, gatewaytest.Pool), Expect: 1}
 	case "make_display":
 		return protocol.Team{Name: "Team", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}}
 	case "end_display":
@@ -247,15 +247,15 @@ func bodyOf(cmd, conv, contact string) any {
 	case "shut_queue":
 		return protocol.ShutQueue{Queue: id.Format(id.Queue, gatewaytest.Queue), State: "hours"}
 	case "put_inbox":
-		return protocol.PutInbox{InboxConfig: protocol.InboxConfig{ID: inbox, Name: "Shop", Style: "live", Queue: id.Format(id.Queue, gatewaytest.Queue)}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutInbox{ID: inbox, Name: "Shop", Style: "live", Queue: id.Format(id.Queue, gatewaytest.Queue), Expect: 1}
 	case "put_agent":
-		return protocol.PutAgent{AgentConfig: protocol.AgentConfig{ID: ana, Name: "Ana", Login: "ana", Role: "agent"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutAgent{ID: ana, Name: "Ana", Login: "ana", Role: "agent", Expect: 1}
 	case "answers":
 		return protocol.FindAnswers{Query: "he"}
 	case "put_answer":
-		return protocol.PutAnswer{CannedText: protocol.CannedText{Short: "hello", Text: "Hello"}, AnswerScope: protocol.AnswerScope{Scope: "own"}}
+		return protocol.PutAnswer{Short: "hello", Text: "Hello", Scope: "own"}
 	case "import_answers":
-		return protocol.ImportAnswers{Answers: []protocol.CannedText{{Short: "hello", Text: "Hello there"}}, AnswerScope: protocol.AnswerScope{Scope: "own"}}
+		return protocol.ImportAnswers{Answers: []protocol.CannedText{{Short: "hello", Text: "Hello there"}}, Scope: "own"}
 	case "delete_answer":
 		return protocol.OfAnswer{Answer: id.Format(id.Answers, id.ID{1: 1})}
 	case "put_view":
@@ -269,7 +269,7 @@ func bodyOf(cmd, conv, contact string) any {
 	case "articles":
 		return protocol.FindArticles{Query: "he"}
 	case "put_article":
-		return protocol.PutArticle{Article: protocol.Article{Title: "Hello", Text: "Hello"}}
+		return protocol.PutArticle{Title: "Hello", Text: "Hello"}
 	case "preview_article":
 		return protocol.PreviewArticle{Text: "Hello"}
 	case "article_categories", "browse_articles":
@@ -289,19 +289,19 @@ func bodyOf(cmd, conv, contact string) any {
 	case "suggest":
 		return protocol.Suggest{Text: "Hello"}
 	case "put_team":
-		return protocol.PutTeam{TeamConfig: protocol.TeamConfig{ID: id.Format(id.Team, id.ID{1: 1}), Name: "Early shift"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutTeam{ID: id.Format(id.Team, id.ID{1: 1}), Name: "Early shift", Expect: 1}
 	case "put_role":
-		return protocol.PutRole{RoleConfig: protocol.RoleConfig{Name: "Trainee", Base: "agent", Scope: "own"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutRole{Name: "Trainee", Base: "agent", Scope: "own", Expect: 1}
 	case "role_options":
 		return protocol.Empty{}
 	case "put_label":
-		return protocol.PutLabel{Label: protocol.Label{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutLabel{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP", Expect: 1}
 	case "put_attribute":
-		return protocol.PutAttribute{Attribute: protocol.Attribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan", Type: "text", Subject: "contact"}, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutAttribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan", Type: "text", Subject: "contact", Expect: 1}
 	case "put_identity_key":
-		return protocol.PutIdentityKey{Inbox: inbox, Secret: strings.Repeat("s", 32), Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutIdentityKey{Inbox: inbox, Secret: strings.Repeat("s", 32), Expect: 1}
 	case "put_mail":
-		return protocol.PutMail{Inbox: inbox, Expected: protocol.Expected{Expect: 1}}
+		return protocol.PutMail{Inbox: inbox, Expect: 1}
 	case "authorize_mail":
 		return protocol.AuthorizeMail{Inbox: inbox}
 	case "connect_mail":
@@ -313,9 +313,9 @@ func bodyOf(cmd, conv, contact string) any {
 	case "test_identity":
 		return protocol.TestIdentity{Inbox: inbox, Token: "x"}
 	case "label":
-		return protocol.Relabel{Described: protocol.Described{Conv: conv}}
+		return protocol.Relabel{Conv: conv}
 	case "set_attributes":
-		return protocol.SetAttributes{Described: protocol.Described{Conv: conv}}
+		return protocol.SetAttributes{Conv: conv}
 	case "subscribe_push":
 		return protocol.SubscribePush{}
 	case "exported":

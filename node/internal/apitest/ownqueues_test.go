@@ -32,9 +32,9 @@ func foreignObjects(p *reader, admin string) map[string][]string {
 	must[protocol.Empty](h.t, call("erase", protocol.Erase{Conv: erased.conv}))
 	must[protocol.LinkOK](h.t, call("make_display", protocol.Team{Name: "Secret display", Queues: []string{queue}}))
 	ban := must[protocol.BanOK](h.t, call("ban", protocol.PutBan{Contact: banned.contact, Reason: "Secret reason"})).Ban
-	article := must[protocol.OfArticle](h.t, call("put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returns", Text: "Free", Inbox: inbox}})).Article
+	article := must[protocol.OfArticle](h.t, call("put_article", protocol.PutArticle{Title: "Returns", Text: "Free", Inbox: inbox})).Article
 	response := must[protocol.OfAnswer](h.t, call("put_answer", protocol.PutAnswer{
-		CannedText: protocol.CannedText{Short: "hello", Text: "Secret response"}, AnswerScope: protocol.AnswerScope{Scope: "queue", Queue: queue}})).Answer
+		Short: "hello", Text: "Secret response", Scope: "queue", Queue: queue})).Answer
 	display := must[protocol.DisplaysOK](h.t, call("displays", protocol.Empty{})).Displays[0].ID
 	mail := &asd.Mail{Id: id.ID{1: 7}.Bytes(), Inbox: demo.ShopInbox.Bytes(), Reason: asd.Reason_LIST, Subject: "Secret subject", Size: 1}
 	_, err := h.node.App.Channels.SetAside(h.t.Context(), mail, []byte("Subject: Secret e-mail"), false)

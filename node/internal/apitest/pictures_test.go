@@ -36,7 +36,7 @@ func TestPicturesFollowTheirArticle(t *testing.T) {
 		text := "![Map](picture:" + must[protocol.OfPicture](t, r.uploadPicture(content)).Picture + ")"
 		var article string
 		save := func(state, text string) (html string) {
-			put := protocol.PutArticle{ID: article, Article: protocol.Article{Title: "Map", Text: text, State: state}}
+			put := protocol.PutArticle{ID: article, Title: "Map", Text: text, State: state}
 			article = must[protocol.OfArticle](t, r.call(boss, "put_article", put)).Article
 			found := r.call(boss, "articles", protocol.FindArticles{Article: article})
 			return must[protocol.ArticlesOK](t, found).Articles[0].HTML
@@ -81,7 +81,7 @@ func TestReadersOfAPictureShareALookup(t *testing.T) {
 		r := newRig(t)
 		other, boss := r.another(), r.as(service.Supervisor)
 		name := must[protocol.OfPicture](t, r.uploadPicture(gatewaytest.Picture(3))).Picture
-		put := protocol.PutArticle{Article: protocol.Article{Title: "Map", Text: "![](picture:" + name + ")"}}
+		put := protocol.PutArticle{Title: "Map", Text: "![](picture:" + name + ")"}
 		save := func(state string) {
 			put.State = state
 			put.ID = must[protocol.OfArticle](t, r.call(boss, "put_article", put)).Article

@@ -519,10 +519,10 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 	},
 	"leave": func(_ *walk, c, a *walker) { a.ask("leave", protocol.Leave{Conv: c.conv}) },
 	"label": func(w *walk, c, a *walker) {
-		a.ask("label", protocol.Relabel{Described: protocol.Described{Conv: c.conv}, Add: []string{w.label()}, Remove: []string{w.label()}})
+		a.ask("label", protocol.Relabel{Conv: c.conv, Add: []string{w.label()}, Remove: []string{w.label()}})
 	},
 	"attributes": func(w *walk, c, a *walker) {
-		a.ask("set_attributes", protocol.SetAttributes{Described: protocol.Described{Conv: c.conv}, Values: protocol.Values{fmt.Sprint("zq7private_", 2*w.IntN(2)): private + "value"}})
+		a.ask("set_attributes", protocol.SetAttributes{Conv: c.conv, Values: protocol.Values{fmt.Sprint("zq7private_", 2*w.IntN(2)): private + "value"}})
 	},
 	"status": func(w *walk, c, a *walker) {
 		s := []string{"pending", "on_hold", "snoozed", "open", "resolved"}[w.IntN(5)]

@@ -48,7 +48,7 @@ func TestLabelsAndAttributes(t *testing.T) {
 
 		visitor, talk := h.talk()
 		done[protocol.Empty](visitor, "set_attributes", protocol.SetAttributes{Values: protocol.Values{"marker_plan": "gold"}})
-		done[protocol.Empty](visitor, "label", protocol.Relabel{Described: protocol.Described{Conv: talk}, Add: []string{trial}})
+		done[protocol.Empty](visitor, "label", protocol.Relabel{Conv: talk, Add: []string{trial}})
 		for what, b := range map[string]protocol.Relabel{
 			"a label of agents":    {Described: protocol.Described{Conv: talk}, Add: []string{refund}},
 			"a label unknown":      {Described: protocol.Described{Conv: talk}, Add: []string{"none"}},

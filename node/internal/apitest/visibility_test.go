@@ -3,6 +3,7 @@ package apitest_test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -149,12 +150,7 @@ func TestPeekedTextIsForTheOwnerAndSupervisorsWhoLook(t *testing.T) {
 		}
 		done[protocol.Empty](anna, "peek", protocol.Peek{Conv: conv, Text: "I wonder"})
 		peeked := func(l *wsClient) bool {
-			for _, ev := range about(l, conv, 0) {
-				if ev == "peek" {
-					return true
-				}
-			}
-			return false
+			return slices.Contains(about(l, conv, 0), "peek")
 		}
 		for i, l := range []*wsClient{marta, jonas, supervisor, administrator} {
 			if want := l != jonas; peeked(l) != want {

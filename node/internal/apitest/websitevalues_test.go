@@ -29,7 +29,7 @@ func TestValuesOfWebsitesAreConverted(t *testing.T) {
 		set := func(who *wsClient, key string, value any) frame {
 			h.pass(time.Second) // the number of commands per second is limited
 			return who.call("set_attributes", protocol.SetAttributes{
-				Described: protocol.Described{Conv: conv}, Values: protocol.Values{key: value},
+				Conv: conv, Values: protocol.Values{key: value},
 			})
 		}
 		const refused = "invalid, type "

@@ -113,7 +113,7 @@ func (m *matcher) list(k *kind, nodes []*node) {
 			m.decode(k.shape, "an entry of "+k.section, n)
 			continue
 		}
-		e := &entry{object: object{kind: k}, node: n}
+		e := &entry{kind: k, node: n}
 		if k.nameBy != nil && n.get(k.nameBy.key) != nil {
 			e.label, _ = m.expand(k.nameBy, n.get(k.nameBy.key))
 		}

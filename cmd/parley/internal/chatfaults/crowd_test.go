@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/bench/scenario"
@@ -79,7 +78,7 @@ func newCrowd(c *nodes, talks int, pace time.Duration) *customerLoad {
 }
 
 func presetOn(gateways []string, token string) scenario.Preset {
-	return scenario.Preset{Target: loadgen.Target{Gateways: gateways, Token: token}, Progress: measure.Quiet}
+	return scenario.Preset{Gateways: gateways, Token: token, Progress: measure.Quiet}
 }
 
 func (k *customerLoad) opened(s *client.Session, who string) {

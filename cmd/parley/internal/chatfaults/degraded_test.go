@@ -113,7 +113,7 @@ func (c *nodes) starveOthers(k *customerLoad, healthy int) {
 func (c *nodes) rush(k *customerLoad, gateways ...string) (end func()) {
 	c.t.Helper()
 	ctx, cancel := context.WithCancel(c.t.Context())
-	surge := scenario.Surge{Chats: scenario.Chats{Preset: presetOn(gateways, k.token), Duration: time.Second}}
+	surge := scenario.Surge{Preset: presetOn(gateways, k.token), Duration: time.Second}
 	rates := make([]float64, 6)
 	var running sync.WaitGroup
 	for i := range rates {

@@ -56,7 +56,7 @@ func ImportArticles(ctx context.Context, dir string, to *Centre, o ArticleOption
 	}
 	defer folder.Close()
 	run := func(ctx context.Context) error {
-		w := &writer{Options: Options{DryRun: o.DryRun}, centre: to, summary: s}
+		w := &writer{DryRun: o.DryRun, centre: to, summary: s}
 		x := &articleImport{objects: &objects{writer: w, ctx: ctx}, options: o, folder: folder}
 		return x.run()
 	}

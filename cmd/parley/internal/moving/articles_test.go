@@ -32,7 +32,7 @@ func TestAMovePublishesNoArticle(t *testing.T) {
 		has(t, text, `{"article":{"title":"A","text":"Text"}}`, `{"unpublished_article":{"title":"B"`, `{"unpublished_article":{"title":"C"`)
 		b.imports(folder, "articles: 3 created")
 		b.imports(folder, "articles: 3 unchanged")
-		stateless := &moving.Article{Article: protocol.Article{Title: "D", Text: "Text"}}
+		stateless := &moving.Article{Title: "D", Text: "Text"}
 		b.imports(recordList{{UnpublishedArticle: stateless}}, "articles: 1 created")
 		equal(t, b.articleStates(), "A published, B internal, C draft, D draft")
 

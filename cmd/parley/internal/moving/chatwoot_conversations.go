@@ -169,12 +169,11 @@ func (s *chatwoot) conversation(from *chatwootConversation) *Conversation {
 	sender, inbox, v := &from.Meta.Sender, cmp.Or(s.inboxes[from.Inbox], s.inboxes[0]), s.valuesOf(ofConversation, fmt.Sprint(s.prefix, from.ID))
 	v.set("chatwoot_id", "Number in Chatwoot", from.ID)
 	s.setCustom(v, from.Custom)
-	c := &Conversation{ArchivedConversation: protocol.ArchivedConversation{
+	c := &Conversation{
 		ID: v.id, Inbox: inbox.Name, Queue: inbox.Name, Kind: "live", Priority: priorities[from.Priority], Labels: from.Labels,
 		Revision: from.revision(),
 		Subject:  textOf(from.Additional.Subject), Page: textOf(from.Additional.Page), Language: textOf(from.Additional.Language),
-		StartedAt: int64(from.CreatedAt * 1000), Customer: s.customer(sender), Attributes: v.values,
-	}}
+		StartedAt: int64(from.CreatedAt * 1000), Customer: s.customer(sender), Attributes: v.values}
 	if sender.ID == 0 { // deleted customers are not one person
 		c.Customer.ID = c.ID + "/customer"
 	}

@@ -32,7 +32,7 @@ func TestACentreInUseTakesNoHistoryWithoutItsSettings(t *testing.T) {
 
 func TestImportsTakeTurns(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
-		article := &moving.Article{Article: protocol.Article{Title: "Returns", Text: "Within 30 days."}}
+		article := &moving.Article{Title: "Returns", Text: "Within 30 days."}
 		r, source := newRig(t), recordList{{Inbox: "Old shop"}, {Article: article}}
 		other := *r
 		r.API = func(ctx context.Context, command string, body, ok any) error {

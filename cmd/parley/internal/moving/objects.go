@@ -147,7 +147,7 @@ func (o *objects) response(r *CannedResponse) {
 		o.summary.count("canned responses", protocol.ImportUnchanged, 1)
 		return
 	}
-	body := protocol.PutAnswer{CannedText: r.CannedText, AnswerScope: protocol.AnswerScope{Scope: "everyone"}}
+	body := protocol.PutAnswer{CannedText: r.CannedText, Scope: "everyone"}
 	if r.Queue != "" {
 		body.Scope, body.Queue = "queue", o.queue(r.Queue)
 	}

@@ -121,11 +121,10 @@ func (s *zendesk) conversation(t *zendeskTicket, requester zendeskUser) *Convers
 			v.set(fmt.Sprint("zendesk_", f.ID), definition.Title, definition.text(f.Value))
 		}
 	}
-	c := &Conversation{ArchivedConversation: protocol.ArchivedConversation{
+	c := &Conversation{
 		ID: v.id, Revision: fmt.Sprint(t.UpdatedAt.Unix()), Inbox: zendeskInbox, Queue: cmp.Or(s.groups[t.Group], s.groups[0]), Kind: "ticket",
 		Subject: t.Subject, Priority: priorities[t.Priority], Labels: t.Tags, StartedAt: t.CreatedAt.UnixMilli(), Attributes: v.values,
-		Customer: s.customer(requester),
-	}}
+		Customer: s.customer(requester)}
 	switch {
 	case t.Via.Channel == "whatsapp":
 		c.setWhatsApp(requester.Phone, "")

@@ -127,12 +127,10 @@ func (s *signOn) configure(change func(*protocol.PutSignIn)) {
 	s.t.Helper()
 	settings := protocol.PutSignIn{
 		ClientSecret: new(clientSecret),
-		SignInSettings: protocol.SignInSettings{
-			Issuer: s.realm.issuer, ClientID: clientID, GroupsClaim: "groups", Enabled: true, CreateAccounts: true,
-			Mappings: []protocol.GroupMapping{
-				{Group: "/support", Role: "agent"},
-				{Group: "/support/leads", Role: "supervisor"},
-			},
+		Issuer:       s.realm.issuer, ClientID: clientID, GroupsClaim: "groups", Enabled: true, CreateAccounts: true,
+		Mappings: []protocol.GroupMapping{
+			{Group: "/support", Role: "agent"},
+			{Group: "/support/leads", Role: "supervisor"},
 		},
 	}
 	change(&settings)
