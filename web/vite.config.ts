@@ -12,6 +12,8 @@ export default defineConfig({
     environment: 'node',
     // Each file gets its own context. A process for each file would take longer than the tests.
     pool: 'vmForks',
+    // Node's navigator has the machine's language, and Web Locks that would stay held from one test to the next.
+    execArgv: ['--no-experimental-global-navigator'],
     maxWorkers: '100%',
     testTimeout: 60_000, // the speed of a busy machine is not tested
     include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}', '*.test.mjs', 'e2e/lib/*.test.mjs'],
