@@ -27,6 +27,13 @@ test('the whole set has names in the language of the page, and hands have five c
   expect(tint('👍', TONES[0])).toBe('👍');
 });
 
+test('emoji that systems cannot draw yet are not offered', async () => {
+  const offered = (await loadEmojis('en')).all.map(([char]) => char);
+  const [orca, lighthouse] = ['\u{1facd}', '\u{1f6d9}']; // Emoji 17 and Emoji 18
+  expect(offered).toContain(orca);
+  expect(offered).not.toContain(lighthouse);
+});
+
 test('a browser without Intl.Segmenter shows emoji, too', () => {
   const { Segmenter } = Intl;
   Object.assign(Intl, { Segmenter: undefined });
