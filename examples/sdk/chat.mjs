@@ -2,7 +2,6 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { Client } from '@parley/client';
-import { WebSocket } from 'ws';
 
 const [url, inbox] = process.argv.slice(2);
 
@@ -21,7 +20,7 @@ function print({ mine, from, text, files, choices }) {
   choices.forEach((choice, i) => console.log(`  ${i + 1}. ${choice.label}`));
 }
 
-const client = new Client({ url, inbox, storage, WebSocket });
+const client = new Client({ url, inbox, storage });
 client.on('state', (state) => state.kind === 'waiting' && console.log('No connection. Trying again.'));
 await client.connect();
 
