@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { WebSocket } from 'ws';
+import { WebSocket as PackageWebSocket } from 'ws';
 import { scriptedBot } from './lib/bot.mjs';
 import { launch } from './lib/browser.mjs';
 import { until } from './lib/listen.mjs';
@@ -28,7 +28,7 @@ let demo, boss, inbox, program, Client;
 before(async () => {
   const tarball = run('node', join(web, 'pack.mjs'), folder, '1.0.0-dev+1.gabc');
   writeFileSync(join(folder, 'package.json'), '{"type": "module"}');
-  run('npm', 'install', '--offline', '--no-audit', '--ignore-scripts', tarball, join(web, 'node_modules/ws'));
+  run('npm', 'install', '--offline', '--no-audit', '--ignore-scripts', tarball);
   writeFileSync(join(folder, 'entry.js'), "export * from '@parley/client';");
   ({ Client } = await import(pathToFileURL(join(folder, 'entry.js'))));
   demo = await startDemo();
@@ -58,7 +58,7 @@ function phone() {
 }
 
 function app(storage, more) {
-  clients.push(new Client({ url: demo.base, inbox, storage, WebSocket, ...more }));
+  clients.push(new Client({ url: demo.base, inbox, storage, ...more }));
   return clients.at(-1);
 }
 
@@ -149,6 +149,29 @@ test('a first message that was written offline has its conversation when the nex
   const restarted = app(storage);
   await restarted.connect();
   assert.equal(restarted.conversations.length, 1);
+});
+
+// Apps on Node 20 pass this class. Unlike the global one, it throws an error that has no listener.
+test('ci: the option WebSocket takes the class of the package ws, also when a connection fails', async (t) => {
+  const sockets = [];
+  class RecordedWebSocket extends PackageWebSocket {
+    constructor(url, protocol) {
+      super(url, protocol);
+      sockets.push(this);
+    }
+  }
+  const proxy = await startProxy(demo.base);
+  t.after(() => proxy.stop());
+  const client = app(phone(), { url: proxy.base, WebSocket: RecordedWebSocket });
+  await client.connect();
+  const chat = await client.start({ ...ANNA, text: 'Hello' });
+
+  proxy.cut();
+  await until(() => sockets[1]?.readyState === PackageWebSocket.CLOSED, 'a failed attempt to connect');
+  proxy.heal();
+  await chat.send('Back again');
+  assert.equal((await stored(chat.id)).at(-1).body.text, 'Back again');
+  await client.disconnect();
 });
 
 test('a signed-in customer has the conversation on another device, until they sign out', async () => {

@@ -6,7 +6,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { WebSocket } from 'ws';
 import { until } from './listen.mjs';
 import { reservePort } from './ports.mjs';
 
@@ -60,8 +59,8 @@ export async function firefox() {
   const socket = new WebSocket(`${browser.found}/session`);
   await once(socket, 'open');
   const waiting = new Map();
-  socket.on('message', (text) => {
-    const answer = JSON.parse(text);
+  socket.addEventListener('message', ({ data }) => {
+    const answer = JSON.parse(data);
     waiting.get(answer.id)?.(answer);
   });
   let id = 0;
