@@ -88,18 +88,17 @@ function Row({ session, file }: Props) {
       setState('failed');
     }
   }
+  const detail = state === 'failed' ? t('notLoaded') : state === 'loading' ? t('loading') : bytes(file.size);
   return (
     <button
       type="button"
       class="filerow"
       onClick={() => void load()}
-      aria-label={t('download', { name: file.name, size: bytes(file.size) })}
+      aria-label={t('download', { name: file.name, size: detail })}
     >
       <span class="tile">{state === 'failed' ? <Icon of={oct} /> : <Icon of={clip} />}</span>
       <FileName name={file.name} />
-      <span class="meta">
-        {state === 'failed' ? t('notLoaded') : state === 'loading' ? t('loading') : bytes(file.size)}
-      </span>
+      <span class="meta">{detail}</span>
     </button>
   );
 }
