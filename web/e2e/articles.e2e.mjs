@@ -271,7 +271,7 @@ test('ci: the editor formats text, takes pasted documents and pictures, and lose
   assert.equal(await text.inputValue(), '### Prices');
   await page.keyboard.press('Control+z');
   assert.equal(await text.inputValue(), 'Prices');
-  await button('Heading').click();
+  await button('Heading (H2)').click();
   await button('Table').click();
   await page.keyboard.type('Country');
   await preview.getByRole('columnheader', { name: 'Country' }).waitFor();

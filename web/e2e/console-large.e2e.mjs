@@ -243,7 +243,7 @@ test('the tables of agents load a page at a time, and keep changes and warnings 
 
   // A selection and an unsaved name outlast their page.
   const table = () => page.getByRole('link', { name: 'Agents', exact: true }).last().click();
-  await page.getByRole('link', { name: 'Open Ada Abara 111', exact: true }).click();
+  await page.getByRole('link', { name: 'Open Ada Abara 111,' }).click();
   await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Quentin');
   await table();
   await page.getByRole('checkbox', { name: 'Select Ada Abara 1', exact: true }).check();

@@ -38,7 +38,7 @@ test('ci: a week is set, copied and saved; a calendar is imported', async () => 
   await week.getByLabel('Monday: closes at').fill('12:30');
   await week.getByRole('button', { name: 'Monday: Add hours' }).click();
   assert.equal(await week.getByLabel('Monday: opens at').count(), 2);
-  await week.getByRole('button', { name: 'Copy Monday to other days' }).click();
+  await week.getByRole('button', { name: 'Copy to other days: Monday' }).click();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/hours.png` });
   await week.getByRole('menuitem', { name: 'Monday to Friday' }).click();
   await week.getByRole('switch', { name: /^Always open/ }).check();

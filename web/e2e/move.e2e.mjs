@@ -21,7 +21,7 @@ test('all that wait in a queue go to another one', async () => {
   const to = from === 'Sales' ? 'Support' : 'Sales';
   await page.getByRole('link', { name: from }).first().click();
   await page.getByRole('heading', { level: 1, name: from }).waitFor(); // the wall has the same button
-  await page.getByRole('button', { name: `Move all conversations that wait in ${from}` }).click();
+  await page.getByRole('button', { name: `Move all: ${from}` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').selectOption(to);
   await dialog.getByRole('checkbox').check();
@@ -49,7 +49,7 @@ test('all that an absent agent has go to a colleague', async () => {
   const has = async ({ id }) => (await Ines.call('list', { owner: id, ended: false })).total;
   await until(async () => (await has(Marta)) === 2, 'both are listed as hers');
   await Élodie.call('presence', { state: 'accepting' });
-  await page.getByRole('button', { name: `Move all conversations of ${Marta.name}` }).click();
+  await page.getByRole('button', { name: `Move all: ${Marta.name}` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').selectOption(Élodie.name);
   await dialog.getByRole('checkbox').check();

@@ -186,7 +186,7 @@ test('an import of 5,000 rows shows its progress, can be stopped, and goes on wi
   await sheet.getByText('Import the file again to save the rest.').waitFor();
   const saved = (await one.centre.config).agents.filter((a) => /^Agent \d/.test(a.name));
   await sheet.getByRole('button', { name: 'Close' }).click();
-  await one.page.getByRole('link', { name: `Open ${saved[0].name}`, exact: true }).waitFor();
+  await one.page.getByRole('link', { name: `Open ${saved[0].name},` }).waitFor();
   await choose(one, text);
   await sheet.getByText(`Unchanged: ${saved.length}.`).waitFor();
   await one.leave();

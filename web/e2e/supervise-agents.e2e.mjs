@@ -39,7 +39,7 @@ test('ci: a supervisor whispers to an agent, changes the status and signs the ag
   await ines.page.goto(`${new URL(ines.page.url()).origin}/wall`);
   const change = ines.page
     .locator('.agc', { hasText: 'Marta' })
-    .getByRole('button', { name: 'Change the status of Marta Kowalczyk' });
+    .getByRole('button', { name: 'Change status: Marta Kowalczyk' });
   const dialog = ines.page.getByRole('dialog');
   await change.waitFor();
   await shot(ines, 'state-wall');

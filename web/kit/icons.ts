@@ -33,6 +33,7 @@ export const key = '<path d="M3.5 7h17v10.5h-17zM7 10.5h.01M10.3 10.5h.01M13.6 1
 export const link =
   '<path d="M10 14.5a4 4 0 0 0 5.7 0l3-3a4 4 0 0 0-5.7-5.7l-1 1M14 9.5a4 4 0 0 0-5.7 0l-3 3a4 4 0 0 0 5.7 5.7l1-1"/>';
 export const list = '<path d="M4 6.5h.01M4 12h.01M4 17.5h.01M8.5 6.5H20M8.5 12H20M8.5 17.5H20"/>';
+export const numbers = '<path d="M11 6.5h9M11 12h9M11 17.5h9M4 5.5l1.5-1V10M3.5 15a1.7 1.7 0 0 1 3 1.2L3.5 19.5H7"/>';
 export const lock = '<path d="M6 11h12v9H6zM8.5 11V8a3.5 3.5 0 0 1 7 0v3"/>';
 export const logo =
   '<path d="M4 11.5C4 7.4 7.4 4.5 12 4.5s8 2.9 8 7-3.4 7-8 7c-.9 0-1.7-.1-2.5-.3L5 20l.9-3.6C4.7 15.1 4 13.4 4 11.5z" fill="currentColor" stroke="none"/><path d="M8.5 11.6h.01M12 11.6h.01M15.5 11.6h.01" stroke="var(--logo-dot,var(--surface))" stroke-width="2.4"/>';

@@ -38,13 +38,13 @@ export function Toolbar({ box, choosePicture, chooseArticle }: Props) {
   useCommand('italic', () => document.activeElement === box.current && format('italic')());
 
   const tools: Tool[] = [
-    { name: t('toolHeading'), sign: <b>H2</b>, run: level(2) },
-    { name: t('toolSubheading'), sign: <b>H3</b>, run: level(3) },
+    { name: `${t('toolHeading')} (H2)`, sign: <b>H2</b>, run: level(2) },
+    { name: `${t('toolSubheading')} (H3)`, sign: <b>H3</b>, run: level(3) },
     { name: t('bold'), sign: <b>B</b>, run: format('bold'), command: 'bold' },
     { name: t('italic'), sign: <i>I</i>, run: format('italic'), command: 'italic' },
     { name: canned('link'), sign: <Icon name="link" />, run: format('link') },
     { name: canned('bullets'), sign: <Icon name="list" />, run: format('bullets') },
-    { name: canned('numbers'), sign: '1.', run: format('numbers') },
+    { name: canned('numbers'), sign: <Icon name="numbers" />, run: format('numbers') },
     { name: canned('code'), sign: '<>', run: format('code') },
     { name: t('toolTable'), sign: <Icon name="table" />, run: addTable },
     { name: t('toolPicture'), sign: <Icon name="picture" />, run: choosePicture },

@@ -33,6 +33,7 @@ export function AgentRow({ agent, account, teams, skills, picks }: Props) {
   const { config, edits } = useEditorState();
   const off = config && byId(config.agents).get(agent.id)?.deactivated;
   const who = agent.name || t('theNewAgent');
+  const nameAndLogin = [agent.name || t('newAgent'), agent.login].filter(Boolean).join(', ');
   return (
     <tr className={off ? 'off' : ''} data-agent={agent.id}>
       <td className="pick">
@@ -45,7 +46,10 @@ export function AgentRow({ agent, account, teams, skills, picks }: Props) {
         />
       </td>
       <td className="name">
-        <Link to={`/settings/agents/${agent.id}`} aria-label={t(off ? 'openNameOff' : 'openName', { name: who })}>
+        <Link
+          to={`/settings/agents/${agent.id}`}
+          aria-label={t(off ? 'openNameOff' : 'openName', { name: nameAndLogin })}
+        >
           <Avatar id={agent.id} name={agent.name} size={28} />
           {(edits.objects.has(key) || edits.fresh.has(key)) && <i className="dot" title={t('notSaved')} />}
           <b className="cut" dir="auto" title={agent.name}>

@@ -15,7 +15,7 @@ import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
-import { Slots } from '../ui/Slots';
+import { type Capacity, Slots, slotsAreText, slotsLabel } from '../ui/Slots';
 
 export interface Choice {
   state: BodyOf<'presence'>['state'];
@@ -116,6 +116,9 @@ export function Presence({ pill = false }: { pill?: boolean }) {
     ? (centre?.break_reasons.find((r) => r.id === me.reason)?.name ?? me.reason)
     : undefined;
   const word = me ? presenceWord(me.presence, reasonName) : t('connecting');
+  const capacity = useCapacity(me);
+  // The button's name has all of its visible text, so that voice control finds it (WCAG 2.5.3).
+  const shown = capacity && slotsAreText(capacity) ? `${word}, ${slotsLabel(capacity)}` : word;
   return (
     <PopMenu
       open={open}
@@ -138,7 +141,7 @@ export function Presence({ pill = false }: { pill?: boolean }) {
         <button
           type="button"
           className={pill ? 'pme' : 'me'}
-          aria-label={t('changePresence', { name: self.name, word })}
+          aria-label={t('changePresence', { name: self.name, word: shown })}
           aria-haspopup="menu"
           aria-expanded={open}
           title={tip('presence', t('presence'))}
@@ -146,7 +149,7 @@ export function Presence({ pill = false }: { pill?: boolean }) {
         >
           <Avatar id={self.id} name={self.name} size={28} glyph={me ? presenceGlyph(me.presence) : 'off'} />
           {pill ? (
-            me && <MySlots me={me} />
+            capacity && <Slots {...capacity} />
           ) : (
             <>
               <b className="cut" dir="auto">
@@ -155,7 +158,7 @@ export function Presence({ pill = false }: { pill?: boolean }) {
               <Icon name="cdown" className="sm" />
               <span className="l2">
                 <span className="meta">{word}</span>
-                {me && <MySlots me={me} />}
+                {capacity && <Slots {...capacity} />}
               </span>
             </>
           )}
@@ -207,11 +210,10 @@ function Header({ since, word }: { since: number; word: string }) {
 }
 
 /** The workload already includes open offers, except tickets, so they are subtracted to show them separately. */
-function MySlots({ me }: { me: Me }) {
-  const offered = useLiveState((s) => (me.offers ?? []).filter((o) => s.rows.get(o.conv)?.kind !== 'ticket').length);
-  return (
-    <Slots used={Math.max(0, me.workload - offered)} offered={offered} limit={me.limit} wrapUps={me.wrap_ups?.length} />
-  );
+function useCapacity(me: Me | null | undefined): Capacity | undefined {
+  const offered = useLiveState((s) => (me?.offers ?? []).filter((o) => s.rows.get(o.conv)?.kind !== 'ticket').length);
+  if (!me) return undefined;
+  return { used: Math.max(0, me.workload - offered), offered, limit: me.limit, wrapUps: me.wrap_ups?.length };
 }
 
 /** A button that sets the presence, to accepting if nothing else is given; also shown in an empty list. */

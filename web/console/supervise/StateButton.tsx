@@ -21,20 +21,21 @@ interface Person {
 export function StateButton({ of, small = false }: { of: Person; small?: boolean }) {
   const [asks, setAsks] = useState(false);
   const label = t('changeStateOf', { name: of.name });
+  const buttonName = `${t('changeState')}: ${of.name}`;
   return (
     <>
       {small ? (
         <button
           type="button"
           className="ib sm"
-          aria-label={label}
+          aria-label={buttonName}
           title={t('changeState')}
           onClick={() => setAsks(true)}
         >
           <Icon name="dots" />
         </button>
       ) : (
-        <button type="button" className="btn sm" aria-label={label} onClick={() => setAsks(true)}>
+        <button type="button" className="btn sm" aria-label={buttonName} onClick={() => setAsks(true)}>
           {t('changeState')}
         </button>
       )}

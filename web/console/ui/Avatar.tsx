@@ -20,8 +20,12 @@ export function Avatar({
 }) {
   const anonymous = name.trim() === '';
   return (
-    <span className={`av ${SIZES[size]} ${anonymous ? 'anon' : `p${colour(id)}`}`} aria-hidden="true">
-      {anonymous ? <Icon name="user" /> : initials(name)}
+    <span
+      className={`av ${SIZES[size]} ${anonymous ? 'anon' : `p${colour(id)}`}`}
+      data-initials={initials(name)}
+      aria-hidden="true"
+    >
+      {anonymous && <Icon name="user" />}
       {glyph && <span className={`pz ${glyph}`} />}
     </span>
   );

@@ -42,7 +42,7 @@ export function Formatting({ box }: Props) {
       {button('code', t('code'), '<>')}
       {button('link', t('link'), <Icon name="link" />)}
       {button('bullets', t('bullets'), <Icon name="list" />)}
-      {button('numbers', t('numbers'), '1.')}
+      {button('numbers', t('numbers'), <Icon name="numbers" />)}
       {button('quote', t('quote'), '❝')}
     </span>
   );

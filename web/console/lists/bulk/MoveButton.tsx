@@ -25,7 +25,7 @@ export function MoveButton({ from, name }: { from: Source; name: string }) {
   const label = t('queue' in from ? 'moveWaitingOf' : 'moveThoseOf', { name });
   return (
     <>
-      <button type="button" className="btn sm" aria-label={label} onClick={() => setAsks(true)}>
+      <button type="button" className="btn sm" aria-label={`${t('moveAll')}: ${name}`} onClick={() => setAsks(true)}>
         {t('moveAll')}
       </button>
       {asks && (

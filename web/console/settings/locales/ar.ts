@@ -1170,7 +1170,7 @@ export const words = {
   dayCloses: '{day}: تُغلق الساعة',
   addTime: 'إضافة وقت',
   removeTime: 'إزالة الوقت الذي يبدأ {from}',
-  copyDay: 'نسخ {day} إلى أيام أخرى',
+  copyDay: 'نسخ إلى أيام أخرى: {day}',
   copyTo: 'نسخ إلى…',
   toAllDays: 'كل الأيام',
   toWorkdays: 'من الاثنين إلى الجمعة',

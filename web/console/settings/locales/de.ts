@@ -1252,7 +1252,7 @@ export const words = {
   dayCloses: '{day}: schließt um',
   addTime: 'Zeit hinzufügen',
   removeTime: 'Zeit ab {from} entfernen',
-  copyDay: '{day} auf andere Tage übertragen',
+  copyDay: 'Übertragen auf andere Tage: {day}',
   copyTo: 'Übertragen auf …',
   toAllDays: 'Alle Tage',
   toWorkdays: 'Montag bis Freitag',

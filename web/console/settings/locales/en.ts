@@ -572,7 +572,7 @@ export const words = {
   dayCloses: '{day}: closes at',
   addTime: 'Add hours',
   removeTime: 'Remove the time from {from}',
-  copyDay: 'Copy {day} to other days',
+  copyDay: 'Copy to other days: {day}',
   copyTo: 'Copy to…',
   toAllDays: 'All days',
   toWorkdays: 'Monday to Friday',

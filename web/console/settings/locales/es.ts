@@ -1240,7 +1240,7 @@ export const words = {
   dayCloses: '{day}: cierra a las',
   addTime: 'Añadir un horario',
   removeTime: 'Quitar el horario desde las {from}',
-  copyDay: 'Copiar {day} a otros días',
+  copyDay: 'Copiar a otros días: {day}',
   copyTo: 'Copiar a…',
   toAllDays: 'Todos los días',
   toWorkdays: 'De lunes a viernes',

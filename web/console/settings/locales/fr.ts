@@ -1259,7 +1259,7 @@ export const words = {
   dayCloses: '{day} : ferme à',
   addTime: 'Ajouter un horaire',
   removeTime: 'Retirer l’horaire à partir de {from}',
-  copyDay: 'Copier {day} sur d’autres jours',
+  copyDay: 'Copier sur d’autres jours : {day}',
   copyTo: 'Copier sur…',
   toAllDays: 'Tous les jours',
   toWorkdays: 'Du lundi au vendredi',
