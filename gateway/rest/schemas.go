@@ -91,12 +91,17 @@ func title(name string) (out string) {
 // describeFrames describes events, and the types that are only sent over the WebSocket. The types of the pages are generated from the
 // document, so it has those too.
 func (a *API) describeFrames() {
-	a.schema(reflect.TypeFor[protocol.Hello]())
 	for _, t := range []reflect.Type{reflect.TypeFor[protocol.HelloOK](), reflect.TypeFor[protocol.Error]()} {
 		a.allowNewFields(a.schema(t))
 	}
 	a.describeKinds(reflect.TypeFor[protocol.Event](), protocol.Events)
 	a.describeKinds(reflect.TypeFor[protocol.Push](), protocol.Pushes)
+	// huma leaves out the schemas to which nothing refers.
+	a.doc.Extensions = map[string]any{"x-websocket": []*huma.Schema{
+		a.schema(reflect.TypeFor[protocol.Hello]()),
+		a.schema(reflect.TypeFor[protocol.HelloOK]()),
+		a.schema(reflect.TypeFor[protocol.Push]()),
+	}}
 	// In Go these are of two types. The body for customers is a part of the body for agents, so one schema describes both.
 	a.resolve(a.schema(reflect.TypeFor[protocol.HistoryOK]())).Properties["events"].Items = a.schema(reflect.TypeFor[protocol.Event]())
 }
