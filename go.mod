@@ -55,8 +55,8 @@ require (
 	github.com/scim2/filter-parser/v2 v2.3.1
 	github.com/standard-webhooks/standard-webhooks/libraries v1.4.2
 	github.com/trustelem/zxcvbn v1.0.1
-	github.com/yuin/goldmark v1.8.8
-	github.com/yuin/goldmark-emoji v1.0.6
+	github.com/yuin/goldmark-emoji/v2 v2.0.3
+	github.com/yuin/goldmark/v2 v2.2.1
 	go.etcd.io/raft/v3 v3.7.0
 	go.opentelemetry.io/otel v1.48.0
 	go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc v1.48.0

@@ -5,9 +5,10 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 )
 
 // maxDepth bounds the nesting of blocks. A level of a list counts twice.
@@ -101,25 +102,34 @@ func (i itemParser) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast
 	if n == nil || !list.IsOrdered() {
 		return n, state
 	}
-	number := itemNumber.Find(p.line)
+	number := string(itemNumber.Find(p.line))
 	renumbered := list.HasChildren() && list.LastChild().Attributes() != nil
-	if renumbered || string(number) != strconv.Itoa(list.Start+list.ChildCount()) {
-		n.SetAttributeString("value", number)
+	if renumbered || number != strconv.Itoa(nextNumber(list, r.Source())) {
+		setAttribute(n, "value", number)
 	}
 	// CommonMark needs three spaces below "1. ", but people often type two.
 	rest, indented := bytes.CutPrefix(p.below, []byte("  "))
 	if indented && depth(list) == 1 && bulletLine.Match(rest) {
-		n.(*ast.ListItem).Offset = 2
+		n.(*ast.ListItem).SetOffset(2)
 	}
 	return n, state
 }
 
-// paragraphParser keeps indented lines as text, and ends a list or a quote at the first line
-// that is not indented.
-type paragraphParser struct{ parser.BlockParser }
+// nextNumber returns the number that follows that of the last item. It does not count the items,
+// because ChildCount visits each of them.
+func nextNumber(list *ast.List, source []byte) int {
+	if !list.HasChildren() {
+		return list.Start
+	}
+	last, _ := strconv.Atoi(string(itemNumber.Find(source[list.LastChild().Pos():])))
+	return last + 1
+}
 
-var paragraphs = paragraphParser{parser.NewParagraphParser()}
+// paragraphParser keeps indented lines as text, with the indentation that goldmark's parser would
+// remove. It ends a list or a quote at the first line that is not indented.
+type paragraphParser struct{}
 
+func (paragraphParser) Trigger() []byte             { return nil }
 func (paragraphParser) CanAcceptIndentedLine() bool { return true }
 func (paragraphParser) CanInterruptParagraph() bool { return true }
 
@@ -130,15 +140,56 @@ func (p paragraphParser) Open(
 	if ast.IsParagraph(last) && (last.Parent() == parent || pc.BlockIndent() > 0) {
 		return nil, parser.NoChildren // the line continues that paragraph
 	}
-	return p.BlockParser.Open(parent, r, pc)
+	n := ast.NewParagraph()
+	if p.Continue(n, r, pc) == parser.Close {
+		return nil, parser.NoChildren
+	}
+	return n, parser.NoChildren
 }
 
-func (p paragraphParser) Close(n ast.Node, r text.Reader, pc parser.Context) {
-	lines := n.Lines()
-	if lines.Len() == 0 || n.Parent().Kind() != ast.KindDocument {
-		p.BlockParser.Close(n, r, pc)
+func (paragraphParser) Continue(n ast.Node, r text.Reader, _ parser.Context) parser.State {
+	line, segment := r.PeekLine()
+	if util.IsBlank(line) {
+		return parser.Close
+	}
+	n.(*ast.Paragraph).AppendSource(segment)
+	r.AdvanceToEOL()
+	return parser.Continue | parser.NoChildren
+}
+
+// Close replaces a paragraph by its tables and the paragraphs around them.
+func (paragraphParser) Close(n ast.Node, r text.Reader, _ parser.Context) {
+	whole := n.(*ast.Paragraph)
+	lines, source := whole.Source(), r.Source()
+	done := 0
+	for i := 0; i < len(lines); {
+		length := tableLength(lines[i:], source)
+		if length > 0 {
+			insertParagraph(whole, lines[done:i], source)
+			done = i + length
+			whole.Parent().InsertBefore(whole, newTable(lines[i:done], source))
+		}
+		i += max(1, length)
+	}
+	insertParagraph(whole, lines[done:], source)
+	whole.Parent().RemoveChild(whole)
+}
+
+// insertParagraph inserts some lines of a paragraph before it, as a paragraph of their own. They
+// keep their indentation only outside of lists and quotes.
+func insertParagraph(whole *ast.Paragraph, lines []text.Segment, source []byte) {
+	if len(lines) == 0 {
 		return
 	}
-	last := lines.At(lines.Len() - 1)
-	lines.Set(lines.Len()-1, last.TrimRightSpace(r.Source()))
+	if whole.Parent().Kind() != ast.KindDocument {
+		for i, line := range lines {
+			lines[i] = line.TrimLeftSpace(source)
+		}
+	}
+	last := len(lines) - 1
+	lines[last] = lines[last].TrimRightSpace(source)
+	part := ast.NewParagraph()
+	part.SetSource(lines)
+	part.SetBlankPreviousLines(whole.HasBlankPreviousLines())
+	whole.Parent().InsertBefore(whole, part)
 }

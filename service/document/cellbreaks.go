@@ -3,10 +3,10 @@ package document
 import (
 	"bytes"
 
-	"github.com/yuin/goldmark/ast"
-	extast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // CellBreak separates the lines of a table's cell, as on GitHub.
@@ -32,7 +32,7 @@ func isCellBreak(block ast.Node, source []byte, at int) bool {
 	if block.Kind() != extast.KindTableCell {
 		return false
 	}
-	cell := block.Lines().At(0)
+	cell := block.(*extast.TableCell).Source()[0]
 	end := at + len(CellBreak)
 	return cell.Start < at && end < cell.Stop && bytes.HasPrefix(source[at:], []byte(CellBreak)) &&
 		source[at-1] > ' ' && source[end] > ' '

@@ -4,61 +4,66 @@ package document
 import (
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 )
 
 // markdown parses the dialect that DESIGN.md describes. It has no parser for HTML.
-var markdown = parser.NewParser(
-	parser.WithBlockParsers(
-		util.Prioritized(parser.NewThematicBreakParser(), 1),
-		util.Prioritized(guarded{parser.NewListParser(), opensList}, 2),
-		util.Prioritized(itemParser{parser.NewListItemParser()}, 3),
-		util.Prioritized(guarded{parser.NewATXHeadingParser(), opensHeading}, 4),
-		util.Prioritized(guarded{parser.NewFencedCodeBlockParser(), opensCode}, 5),
-		util.Prioritized(guarded{parser.NewBlockquoteParser(), opensQuote}, 6),
-		util.Prioritized(paragraphs, 7),
-	),
-	parser.WithInlineParsers(
-		util.Prioritized(backslashParser{}, 1),
-		util.Prioritized(codeParser{parser.NewCodeSpanParser()}, 2),
-		util.Prioritized(linkParser{parser.NewLinkParser()}, 3),
-		util.Prioritized(emphasisParser{}, 4),
-		util.Prioritized(cellBreakParser{}, 5),
-	),
-	parser.WithParagraphTransformers(util.Prioritized(tableFinder{}, 1)),
-	parser.WithASTTransformers(util.Prioritized(extension.NewTableASTTransformer(), 1)),
+var markdown = parser.New(
+	parser.WithDefaultParsers(false),
+	parser.WithBlockParsers(inOrder[parser.BlockParser](
+		parser.NewThematicBreakParser(),
+		guarded{parser.NewListParser(), opensList},
+		itemParser{parser.NewListItemParser()},
+		guarded{parser.NewATXHeadingParser(), opensHeading},
+		guarded{parser.NewFencedCodeBlockParser(), opensCode},
+		guarded{parser.NewBlockquoteParser(), opensQuote},
+		paragraphParser{},
+	)...),
+	parser.WithInlineParsers(inOrder[parser.InlineParser](
+		backslashParser{},
+		codeParser{parser.NewCodeSpanParser()},
+		linkParser{parser.NewLinkParser()},
+		emphasisParser{},
+		cellBreakParser{},
+	)...),
 )
 
+// inOrder gives parsers the priorities with which goldmark asks them in the given order.
+func inOrder[T any](parsers ...T) []util.PrioritizedValue[T] {
+	var all []util.PrioritizedValue[T]
+	for i, p := range parsers {
+		all = append(all, util.Prioritized(p, i))
+	}
+	return all
+}
+
 // parse returns the tree of an article, and the source that its code refers to. All text outside
-// of code is in ast.String nodes, with its line breaks.
+// of code is in textNodes, with its line breaks.
 func parse(article string) (root ast.Node, source []byte) {
 	source = []byte(strings.ReplaceAll(article, "\r\n", "\n"))
-	root = markdown.Parse(text.NewReader(source))
+	root = markdown.Parse(source)
 	mergeText(root, source)
 	return root, source
 }
 
-// mergeText replaces each run of text nodes below a node by one ast.String.
+// mergeText replaces each run of text nodes below a node by one textNode.
 func mergeText(parent ast.Node, source []byte) {
-	var run *ast.String
-	for _, n := range children(parent) {
+	var run *textNode
+	for n := range parent.Children() {
 		value, isText := textOf(n, source)
 		switch {
 		case !isText:
 			run = nil
-			if n.Kind() != ast.KindCodeSpan {
-				mergeText(n, source)
-			}
+			mergeText(n, source)
 		case run == nil:
 			run = literal(value)
-			parent.ReplaceChild(parent, n, run)
+			parent.ReplaceChild(n, run)
 		default:
-			run.Value = append(run.Value, value...)
-			parent.RemoveChild(parent, n)
+			run.value = append(run.value, value...)
+			parent.RemoveChild(n)
 		}
 	}
 }
@@ -66,11 +71,11 @@ func mergeText(parent ast.Node, source []byte) {
 // textOf returns the content of a text node, and false for any other node.
 func textOf(n ast.Node, source []byte) (string, bool) {
 	switch n := n.(type) {
-	case *ast.String:
-		return string(n.Value), true
+	case *textNode:
+		return string(n.value), true
 	case *ast.Text:
-		value := string(n.Value(source))
-		if n.HardLineBreak() && source[n.Segment.Stop] == '\\' {
+		value := n.Value.Str(source) // as typed: entities are not decoded
+		if n.HardLineBreak() && source[n.Value.Index().Stop] == '\\' {
 			value += `\` // goldmark has taken it for the mark of a line break
 		}
 		if n.HardLineBreak() || n.SoftLineBreak() {
@@ -81,16 +86,27 @@ func textOf(n ast.Node, source []byte) (string, bool) {
 	return "", false
 }
 
-// literal returns a node that shows s as it is.
-func literal(s string) *ast.String { return ast.NewString([]byte(s)) }
+var kindText = ast.NewNodeKind("LiteralText")
 
-// children returns the children of a node in a slice, so that the caller can move them.
-func children(parent ast.Node) []ast.Node {
-	var all []ast.Node
-	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
-		all = append(all, n)
-	}
-	return all
+// textNode is text that is shown as it is. Unlike ast.Text, it may have several lines.
+type textNode struct {
+	ast.BaseInline
+	value []byte
+}
+
+func (*textNode) Kind() ast.NodeKind { return kindText }
+
+func (n *textNode) Dump([]byte) *ast.NodeDump { return ast.NewNodeDump(n, nil) }
+
+// literal returns a node that shows s as it is.
+func literal(s string) *textNode {
+	n := &textNode{value: []byte(s)}
+	n.Init(n)
+	return n
+}
+
+func setAttribute(n ast.Node, name, value string) {
+	n.SetAttribute(name, text.NewMultiLineValueFromString(value, text.IdentityDecoder))
 }
 
 // descendants returns the nodes of a type below a node, in the order of the text.

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"parley/engine/markup"
+	"parley/internal/fuzztest"
 	"parley/service/document"
 )
 
@@ -49,6 +50,14 @@ func TestHTML(t *testing.T) {
 		{"code", "```go\n<b>\n```", `<pre dir="ltr" tabindex="0"><code>&lt;b&gt;</code></pre>`},
 		{"escapes", `1\. \*a\* C:\\x`, `<p>1. *a* C:\x</p>`},
 		{"emphasis", "***a*** un**fair**", "<p><em><strong>a</strong></em> un<strong>fair</strong></p>"},
+		{"emphasis after a mark without content", "*-* a*", "<p><em>-* a</em></p>"},
+		{"escape in a label", `[\*a](https://a.example/\_?b&copy;)`,
+			`<p><a href="https://a.example/_?b&amp;copy;">*a</a></p>`},
+		{"relative link in a label", "[see 3[a](1)](#b)", `<p><a href="#h-b">see 3[a](1)</a></p>`},
+		{"link in a label", "[a [[b](#b)] c](#d)", `<p>[a [<a href="#h-b">b</a>] c](#d)</p>`},
+		{"alignment", "a|b|c\n:-|:-:|-:\n`\\|`|d", `<div class="table" tabindex="0"><table><thead><tr>` +
+			`<th align="left">a</th><th align="center">b</th><th align="right">c</th></tr></thead><tbody>` +
+			`<tr><td align="left"><code>|</code></td><td align="center">d</td><td></td></tr></tbody></table></div>`},
 		{"bold symbols", "**.env** **+**/**5**%",
 			"<p><strong>.env</strong> <strong>+</strong>/<strong>5</strong>%</p>"},
 		{"picture", `![A "box"](picture:a.png)`,
@@ -228,6 +237,7 @@ func pathological() map[string]string {
 		"long header":     "|" + r("a", 10000) + "\n|-" + r("\n|a", 3300),
 		"escaped bars":    "|a\n|-" + r("\n|`\\|`", 3300),
 		"nested emphasis": r("*a ", 3300) + r("a* ", 3300),
+		"nested brackets": r("[", 499) + r("a\n", 9000) + r("]", 499),
 		"nested pictures": r("![", 300) + r("](picture:a)", 1600),
 	}
 	for _, unit := range []string{
@@ -246,6 +256,11 @@ func TestPathologicalTextsStaySmall(t *testing.T) {
 			t.Errorf("%q: %d bytes", name, size)
 		}
 	}
+}
+
+func TestNestedBracketsAreNotCopied(t *testing.T) {
+	text := pathological()["nested brackets"]
+	fuzztest.Limit{Fixed: 1 << 20, PerByte: 1000}.Check(t, len(text), func() { render(text) })
 }
 
 func BenchmarkPathological(b *testing.B) {

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 const (
@@ -76,7 +76,7 @@ func chooseSentences(text string, stems []string) []string {
 // with what separates it from the next one. An empty part precedes each heading.
 func sentencesOf(root ast.Node, source []byte) []string {
 	var all []string
-	for _, block := range children(root) {
+	for block := range root.Children() {
 		words := writer{source: source}.block(block)
 		if block.Kind() == ast.KindHeading {
 			all = append(all, "")

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // Heading is a heading in the HTML of an article.
@@ -31,7 +31,7 @@ func placeHeadings(root ast.Node, source []byte) []Heading {
 		}
 		text := wordsOf(n, source)
 		anchor := anchors.Add(text)
-		n.SetAttributeString("id", []byte(anchor))
+		setAttribute(n, "id", anchor)
 		all = append(all, Heading{n.Level, text, anchor})
 	}
 	return all

@@ -3,15 +3,15 @@ package document
 import (
 	"cmp"
 	"html"
+	"io"
 	"net/url"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	extast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/renderer"
-	goldhtml "github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/renderer"
+	goldhtml "github.com/yuin/goldmark/v2/renderer/html"
 
 	"parley/engine/articles"
 	"parley/engine/markup"
@@ -31,12 +31,11 @@ func HTML(text string, o Options) string {
 	placeLabels(root)
 	// The policy of the pages forbids style attributes.
 	alignment := extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)
-	r := renderer.NewRenderer(renderer.WithNodeRenderers(
-		util.Prioritized(&elements{o, source}, 1),
-		util.Prioritized(extension.NewTableHTMLRenderer(alignment), 2),
-		util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 3),
-		util.Prioritized(goldhtml.NewRenderer(), 4),
-	))
+	r := goldhtml.New(
+		goldhtml.WithExtensions(
+			extension.NewTableHTMLRenderer(alignment), extension.NewStrikethroughHTMLRenderer()),
+		goldhtml.WithNodeRenderers((&elements{o, source}).renderers()),
+	)
 	var out strings.Builder
 	_ = r.Render(&out, source, root) // writing to memory does not fail
 	return out.String()
@@ -48,36 +47,42 @@ type elements struct {
 	source []byte
 }
 
-func (e *elements) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	r.Register(ast.KindString, leaf(e.text))
-	r.Register(kindLabel, leaf(e.label))
-	r.Register(ast.KindImage, leaf(e.picture))
-	r.Register(ast.KindFencedCodeBlock, leaf(e.code))
-	r.Register(ast.KindLink, container(e.link))
-	r.Register(extast.KindTable, container(e.table))
-}
-
-// leaf adapts a function that returns all HTML of a node.
-func leaf(render func(ast.Node) string) renderer.NodeRendererFunc {
-	return func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
-		}
-		_, err := w.WriteString(render(n))
-		return ast.WalkSkipChildren, err
+func (e *elements) renderers() map[ast.NodeKind]goldhtml.NodeRenderer {
+	return map[ast.NodeKind]goldhtml.NodeRenderer{
+		kindText:          leaf(e.text),
+		kindLabel:         leaf(e.label),
+		ast.KindImage:     leaf(e.picture),
+		ast.KindCodeBlock: leaf(e.code),
+		ast.KindLink:      container(e.link),
+		extast.KindTable:  container(e.table),
 	}
 }
 
-// container adapts a function that returns the HTML around the children of a node.
-func container(render func(ast.Node) (before, after string)) renderer.NodeRendererFunc {
-	return func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-		part, after := render(n)
-		if !entering {
-			part = after
-		}
-		_, err := w.WriteString(part)
-		return ast.WalkContinue, err
+// leaf is a function that returns all HTML of a node.
+type leaf func(ast.Node) string
+
+func (f leaf) Render(
+	w io.Writer, _ []byte, n ast.Node, entering bool, _ renderer.Context,
+) (ast.WalkStatus, error) {
+	if !entering {
+		return ast.WalkContinue, nil
 	}
+	_, err := io.WriteString(w, f(n))
+	return ast.WalkSkipChildren, err
+}
+
+// container is a function that returns the HTML around the children of a node.
+type container func(ast.Node) (before, after string)
+
+func (f container) Render(
+	w io.Writer, _ []byte, n ast.Node, entering bool, _ renderer.Context,
+) (ast.WalkStatus, error) {
+	part, after := f(n)
+	if !entering {
+		part = after
+	}
+	_, err := io.WriteString(w, part)
+	return ast.WalkContinue, err
 }
 
 var visibleIndent = strings.NewReplacer(" ", "&nbsp;", "\t", strings.Repeat("&nbsp;", 4))
@@ -88,7 +93,7 @@ func (e *elements) text(n ast.Node) string {
 	if insideLink(n) {
 		format = html.EscapeString
 	}
-	lines := strings.Split(string(n.(*ast.String).Value), "\n")
+	lines := strings.Split(string(n.(*textNode).value), "\n")
 	for i, line := range lines {
 		indent := 0
 		if i > 0 || n.PreviousSibling() == nil {
@@ -109,12 +114,12 @@ func (e *elements) table(ast.Node) (before, after string) {
 }
 
 func (e *elements) code(n ast.Node) string {
-	code := html.EscapeString(string(n.Lines().Value(e.source)))
+	code := html.EscapeString(n.(*ast.CodeBlock).Value.Str(e.source))
 	return `<pre dir="ltr" tabindex="0"><code>` + code + "</code></pre>\n"
 }
 
 func (e *elements) link(n ast.Node) (before, after string) {
-	target := targetOf(n.(*ast.Link).Destination)
+	target := targetOf(n.(*ast.Link).Destination.Str(e.source))
 	if target[0] == '#' {
 		heading, _ := url.PathUnescape(target[1:]) // a malformed one leads nowhere
 		target = "#" + anchorOf(heading)
@@ -133,7 +138,7 @@ func (e *elements) link(n ast.Node) (before, after string) {
 
 // picture turns a picture at another host into a link, so that the host does not learn who reads.
 func (e *elements) picture(n ast.Node) string {
-	target := targetOf(n.(*ast.Image).Destination)
+	target := targetOf(n.(*ast.Image).Destination.Str(e.source))
 	description := html.EscapeString(wordsOf(n, e.source))
 	name, stored := strings.CutPrefix(target, articles.PictureScheme)
 	if !stored {

@@ -7,10 +7,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark/ast"
-	extast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 
 	"parley/engine/markup"
 )
@@ -46,7 +46,7 @@ func admitMark(block ast.Node, pc parser.Context) bool {
 func take(r text.Reader, n int) ast.Node {
 	line, _ := r.PeekLine()
 	r.Advance(n)
-	return ast.NewString(line[:n])
+	return literal(string(line[:n]))
 }
 
 // runLength returns how often the first byte of a line is repeated at its start.
@@ -108,7 +108,12 @@ func (c codeParser) Parse(block ast.Node, r text.Reader, pc parser.Context) ast.
 	if !bytes.Contains(line[n:], line[:n]) {
 		return take(r, n)
 	}
-	return c.InlineParser.Parse(block, r, pc)
+	node := c.InlineParser.Parse(block, r, pc)
+	if span, ok := node.(*ast.CodeSpan); ok && block.Kind() == extast.KindTableCell {
+		code := strings.ReplaceAll(span.Value.Value(r.Source()), `\|`, "|")
+		span.Value = text.NewSingleLineValueFromString(code, text.IdentityDecoder)
+	}
+	return node
 }
 
 // emphasisParser reads bold, italic and deleted text by the rules of messages, so 2*3*4 is text.
@@ -120,7 +125,7 @@ func (emphasisParser) Trigger() []byte { return []byte("*_~") }
 func (emphasisParser) Parse(block ast.Node, r text.Reader, pc parser.Context) ast.Node {
 	line, segment := r.PeekLine()
 	n := runLength(line)
-	left, right := r.PrecendingCharacter(), ' '
+	left, right := r.PrecedingCharacter(), ' '
 	if !block.HasChildren() || isCellBreak(block, r.Source(), segment.Start-len(CellBreak)) {
 		left = ' ' // not the bar of a table, or the end of the tag
 	}
@@ -132,7 +137,11 @@ func (emphasisParser) Parse(block ast.Node, r text.Reader, pc parser.Context) as
 	if !opens && !closes || inURL || !admitMark(block, pc) {
 		return take(r, n)
 	}
-	m := &mark{char: line[0], lineEnd: segment.Stop, content: segment.Stop}
+	m := &mark{
+		char: line[0], typed: n, unused: n, opens: opens, closes: closes,
+		start: segment.Start, content: segment.Stop, lineEnd: segment.Stop,
+	}
+	m.Init(m)
 	content := bytes.IndexFunc(line[:min(len(line), maxWord)], isAlphanumeric)
 	if n == 2 && line[0] == '*' {
 		content = n // a symbol can be bold too
@@ -140,12 +149,11 @@ func (emphasisParser) Parse(block ast.Node, r text.Reader, pc parser.Context) as
 	if content >= 0 {
 		m.content = segment.Start + content
 	}
-	d := parser.NewDelimiter(opens, closes, n, line[0], m)
-	d.Segment = segment.WithStop(segment.Start + n)
 	r.Advance(n)
-	pc.PushDelimiter(d)
-	return d
+	return m
 }
+
+func (emphasisParser) CloseBlock(block ast.Node, _ text.Reader, _ parser.Context) { pairMarks(block) }
 
 // flanking reports whether a run of marks between two characters can open and close emphasis.
 func flanking(run string, left, right rune) (opens, closes bool) {
@@ -179,25 +187,3 @@ func insideURL(source []byte, at int) bool {
 }
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }
-
-// mark pairs an opening mark with a closing one on its line, if there is content between them.
-type mark struct {
-	char    byte
-	content int // the offset of the next character that counts as content
-	lineEnd int // the offset of the end of the line
-}
-
-func (m *mark) IsDelimiter(b byte) bool { return b == m.char }
-
-func (m *mark) CanOpenCloser(opener, closer *parser.Delimiter) bool {
-	at := closer.Segment.Start
-	fits := opener.Length == closer.Length || max(opener.Length, closer.Length) == 3
-	return fits && closer.Char == m.char && m.content < at && at < m.lineEnd
-}
-
-func (m *mark) OnMatch(length int) ast.Node {
-	if m.char == '~' {
-		return extast.NewStrikethrough()
-	}
-	return ast.NewEmphasis(length)
-}

@@ -3,7 +3,7 @@ package document
 import (
 	"regexp"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // itemLabel matches "a) ", "(iv) ", "B. ", "(1) " and "2.3 " at the start of an item.
@@ -12,17 +12,17 @@ var itemLabel = regexp.MustCompile(
 
 // labelsOf returns the texts with which the items of a list of bullets begin, if each of them
 // begins with a label. Such a list needs no bullets.
-func labelsOf(list *ast.List) []*ast.String {
+func labelsOf(list *ast.List) []*textNode {
 	if list.IsOrdered() {
 		return nil
 	}
-	var texts []*ast.String
-	for _, item := range children(list) {
+	var texts []*textNode
+	for item := range list.Children() {
 		if !item.HasChildren() {
 			return nil
 		}
-		text, ok := item.FirstChild().FirstChild().(*ast.String)
-		if !ok || !itemLabel.Match(text.Value) {
+		text, ok := item.FirstChild().FirstChild().(*textNode)
+		if !ok || !itemLabel.Match(text.value) {
 			return nil
 		}
 		texts = append(texts, text)
@@ -34,10 +34,11 @@ func labelsOf(list *ast.List) []*ast.String {
 func placeLabels(root ast.Node) {
 	for _, list := range descendants[*ast.List](root) {
 		for _, text := range labelsOf(list) {
-			list.SetAttributeString("class", []byte("labelled"))
-			label := &labelNode{text: string(itemLabel.Find(text.Value))}
-			text.Value = text.Value[len(label.text):]
-			text.Parent().InsertBefore(text.Parent(), text, label)
+			setAttribute(list, "class", "labelled")
+			label := &labelNode{text: string(itemLabel.Find(text.value))}
+			label.Init(label)
+			text.value = text.value[len(label.text):]
+			text.Parent().InsertBefore(text, label)
 		}
 	}
 }
@@ -52,4 +53,4 @@ type labelNode struct {
 
 func (*labelNode) Kind() ast.NodeKind { return kindLabel }
 
-func (n *labelNode) Dump(source []byte, level int) { ast.DumpHelper(n, source, level, nil, nil) }
+func (n *labelNode) Dump([]byte) *ast.NodeDump { return ast.NewNodeDump(n, nil) }

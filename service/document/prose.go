@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	extast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
 )
 
 // reduceToProse removes tables and pictures from a tree, and the headings that have no text left
@@ -18,10 +18,10 @@ func reduceToProse(root ast.Node, source []byte) bool {
 		return false
 	}
 	for _, table := range tables {
-		table.Parent().RemoveChild(table.Parent(), table)
+		table.Parent().RemoveChild(table)
 	}
 	for _, picture := range pictures {
-		picture.RemoveChildren(picture)
+		picture.RemoveChildren()
 	}
 	removeEmptySections(root, source)
 	return true
@@ -29,25 +29,25 @@ func reduceToProse(root ast.Node, source []byte) bool {
 
 // insideSentence reports whether a picture has words on both sides in its line, as an icon has.
 func insideSentence(picture *ast.Image) bool {
-	previous, _ := picture.PreviousSibling().(*ast.String)
-	next, _ := picture.NextSibling().(*ast.String)
+	previous, _ := picture.PreviousSibling().(*textNode)
+	next, _ := picture.NextSibling().(*textNode)
 	if previous == nil || next == nil {
 		return false
 	}
-	before := strings.TrimRight(string(previous.Value), " ")
-	after, _, _ := strings.Cut(string(next.Value), "\n")
+	before := strings.TrimRight(string(previous.value), " ")
+	after, _, _ := strings.Cut(string(next.value), "\n")
 	return strings.TrimRightFunc(before, isAlphanumeric) != before && strings.TrimSpace(after) != ""
 }
 
 func removeEmptySections(root ast.Node, source []byte) {
 	limit := 0 // a heading with a smaller level than this has text in its section
-	for _, block := range slices.Backward(children(root)) {
+	for _, block := range slices.Backward(slices.Collect(root.Children())) {
 		heading, isHeading := block.(*ast.Heading)
 		switch {
 		case isHeading && heading.Level < limit:
 			limit = heading.Level
 		case isHeading:
-			root.RemoveChild(root, heading)
+			root.RemoveChild(heading)
 		case strings.TrimSpace(writer{source: source}.block(block)) != "":
 			limit = math.MaxInt
 		}

@@ -3,51 +3,98 @@ package document
 import (
 	"bytes"
 	"regexp"
+	"slices"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 var delimiterRow = regexp.MustCompile(`^ {0,3}(?:\|\s*)?:?-+:?\s*(?:\|\s*:?-+:?\s*)*\|?\s*$`)
 
-// tableFinder passes only the lines of tables to goldmark, which would take the text below a table
-// for rows, and drop the cells for which the header has no column.
-type tableFinder struct{}
-
-func (tableFinder) Transform(n *ast.Paragraph, r text.Reader, pc parser.Context) {
-	parent := n.Parent()
-	insert := func(lines []text.Segment) *ast.Paragraph {
-		p := ast.NewParagraph()
-		p.Lines().AppendAll(lines)
-		p.SetBlankPreviousLines(n.HasBlankPreviousLines())
-		parent.InsertBefore(parent, n, p)
-		paragraphs.Close(p, r, pc) // removes an empty one
-		return p
+// newTable returns the table for lines that tableLength has accepted. goldmark's extension cannot
+// be limited to these lines: it would take the text below a table for rows, and drop the cells for
+// which the header has no column.
+func newTable(lines []text.Segment, source []byte) *extast.Table {
+	var columns []extast.Alignment
+	for _, cell := range splitRow(lines[1], source) {
+		columns = append(columns, alignmentOf(cell.Bytes(source)))
 	}
-	lines := n.Lines().Sliced(0, n.Lines().Len())
-	done := 0
-	for i := 0; i < len(lines); {
-		length := tableLength(lines[i:], r.Source())
-		if length > 0 {
-			insert(lines[done:i])
-			done = i + length
-			extension.NewTableParagraphTransformer().Transform(insert(lines[i:done]), r, pc)
+	fill := func(row ast.Node, line text.Segment) ast.Node {
+		contents := splitRow(line, source)
+		for i, alignment := range columns {
+			cell := extast.NewTableCell(extast.AlignNone)
+			if i < len(contents) {
+				cell.Alignment = alignment
+				cell.AppendSource(contents[i])
+			}
+			row.AppendChild(cell)
 		}
-		i += max(1, length)
+		return row
 	}
-	n.Lines().SetSliced(done, len(lines))
+	table, body := extast.NewTable(), extast.NewTableBody()
+	table.AppendChild(fill(extast.NewTableHeader(), lines[0]))
+	for _, line := range lines[2:] {
+		body.AppendChild(fill(extast.NewTableRow(), line))
+	}
+	if body.HasChildren() {
+		table.AppendChild(body)
+	}
+	return table
+}
+
+// splitRow returns the contents of the cells of a row, without the spaces around them.
+func splitRow(line text.Segment, source []byte) []text.Segment {
+	line = line.TrimLeftSpace(source).TrimRightSpace(source)
+	if source[line.Stop-1] == '|' {
+		line.Stop--
+	}
+	if source[line.Start] == '|' {
+		line.Start++
+	}
+	var cells []text.Segment
+	for start := line.Start; start < line.Stop; {
+		stop := start
+		for stop < line.Stop && (source[stop] != '|' || source[stop-1] == '\\') {
+			stop++
+		}
+		cells = append(cells, text.NewSegment(start, stop).TrimLeftSpace(source).TrimRightSpace(source))
+		start = stop + 1
+	}
+	return cells
+}
+
+// alignmentOf reads a cell of the delimiter row.
+func alignmentOf(cell []byte) extast.Alignment {
+	left, right := bytes.HasPrefix(cell, []byte(":")), bytes.HasSuffix(cell, []byte(":"))
+	switch {
+	case left && right:
+		return extast.AlignCenter
+	case left:
+		return extast.AlignLeft
+	case right:
+		return extast.AlignRight
+	}
+	return extast.AlignNone
+}
+
+// rowsOf returns the header and the rows of a table.
+func rowsOf(table *extast.Table) []ast.Node {
+	rows := []ast.Node{table.FirstChild()}
+	if body := table.FirstChild().NextSibling(); body != nil {
+		rows = slices.AppendSeq(rows, body.Children())
+	}
+	return rows
 }
 
 // tableLength returns how many of the first lines are a table.
 func tableLength(lines []text.Segment, source []byte) int {
-	if len(lines) < 2 || !delimiterRow.Match(lines[1].Value(source)) {
+	if len(lines) < 2 || !delimiterRow.Match(lines[1].Bytes(source)) {
 		return 0
 	}
-	columns := countCells(lines[1].Value(source))
+	columns := countCells(lines[1].Bytes(source))
 	for i, line := range lines {
-		cells := countCells(line.Value(source))
+		cells := countCells(line.Bytes(source))
 		// Short rows are filled with empty cells, so their number has to be bounded.
 		if cells == 0 || cells > columns || columns > 4*line.Len() {
 			return i

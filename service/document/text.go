@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	extast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
 
 	"parley/engine/articles"
 	"parley/engine/markup"
@@ -49,11 +49,11 @@ func wordsOf(n ast.Node, source []byte) string { return writer{source: source}.i
 
 func (w writer) blocks(parent ast.Node) string {
 	var out strings.Builder
-	for _, n := range children(parent) {
+	for n := range parent.Children() {
 		block := w.block(n)
 		if block != "" && out.Len() > 0 {
 			out.WriteString("\n")
-			if n.HasBlankPreviousLines() || n.Kind() == extast.KindTable {
+			if n.(ast.BlockNode).HasBlankPreviousLines() || n.Kind() == extast.KindTable {
 				out.WriteString("\n")
 			}
 		}
@@ -71,8 +71,8 @@ func (w writer) block(n ast.Node) string {
 		return w.bold(n)
 	case *ast.ThematicBreak:
 		return w.mark("---")
-	case *ast.FencedCodeBlock:
-		code := strings.TrimSuffix(string(n.Lines().Value(w.source)), "\n")
+	case *ast.CodeBlock:
+		code := strings.TrimSuffix(n.Value.Str(w.source), "\n")
 		return w.mark("```\n") + code + w.mark("\n```")
 	case *ast.Blockquote:
 		return w.mark("> ") + strings.ReplaceAll(w.blocks(n), "\n", "\n"+w.mark("> "))
@@ -94,7 +94,7 @@ func (w writer) mark(s string) string {
 
 func (w writer) list(list *ast.List) string {
 	var items []string
-	for _, item := range children(list) {
+	for item := range list.Children() {
 		items = append(items, w.blocks(item))
 	}
 	// In a message, an item has one line. Any other list gets markers that messages take for text,
@@ -107,10 +107,10 @@ func (w writer) list(list *ast.List) string {
 	if w.format == message && labelsOf(list) != nil {
 		bullet = ""
 	}
-	for i, item := range children(list) {
+	for i, item := range slices.Collect(list.Children()) {
 		marker := w.mark(bullet)
-		if typed, ok := item.AttributeString("value"); ok {
-			marker = string(typed.([]byte)) + dot
+		if typed, ok := item.Attribute("value"); ok {
+			marker = typed.Str(w.source) + dot
 		} else if list.IsOrdered() {
 			marker = strconv.Itoa(list.Start+i) + dot
 		}
@@ -142,9 +142,9 @@ func (w writer) table(table *extast.Table) string {
 		lineBreak = CellBreak
 	}
 	var rows [][]string
-	for _, row := range children(table) {
+	for _, row := range rowsOf(table) {
 		var cells []string
-		for _, cell := range children(row) {
+		for cell := range row.Children() {
 			cells = append(cells, strings.ReplaceAll(w.inlines(cell), "\n", lineBreak))
 		}
 		rows = append(rows, cells)
@@ -207,28 +207,36 @@ func (w writer) inlines(parent ast.Node) string {
 
 func (w writer) inline(n ast.Node) string {
 	switch n := n.(type) {
+	case *ast.Strong:
+		return w.bold(n)
 	case *ast.Emphasis:
-		if n.Level == 2 {
-			return w.bold(n)
-		}
-		if w.inBold || n.FirstChild().Kind() == n.Kind() || n.LastChild().Kind() == n.Kind() {
+		if w.inBold || isEmphasis(n.FirstChild()) || isEmphasis(n.LastChild()) {
 			return w.enclose("_", n) // messages do not read three asterisks
 		}
 		return w.enclose("*", n)
 	case *extast.Strikethrough:
 		return w.enclose("~~", n)
 	case *ast.CodeSpan:
-		return w.enclose("`", n)
+		return w.mark("`") + codeOf(n, w.source) + w.mark("`")
 	case *ast.Link:
-		return w.link(w.inlines(n), targetOf(n.Destination))
+		return w.link(w.inlines(n), targetOf(n.Destination.Str(w.source)))
 	case *ast.Image:
 		if w.format == message && !insideLink(n) {
-			return w.link(wordsOf(n, w.source), targetOf(n.Destination))
+			return w.link(wordsOf(n, w.source), targetOf(n.Destination.Str(w.source)))
 		}
 		return wordsOf(n, w.source)
 	}
 	text, _ := textOf(n, w.source)
 	return text
+}
+
+func isEmphasis(n ast.Node) bool { return n.Kind() == ast.KindEmphasis || n.Kind() == ast.KindStrong }
+
+// codeOf returns the text of a code span with its line breaks, which Value turns into spaces.
+func codeOf(n *ast.CodeSpan, source []byte) string {
+	typed := n.Value.Str(source)
+	padding := (len(typed) - len(n.Value.Value(source))) / 2 // a space at each end is not code
+	return typed[padding : len(typed)-padding]
 }
 
 func (w writer) enclose(mark string, n ast.Node) string {

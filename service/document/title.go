@@ -3,7 +3,7 @@ package document
 import (
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // WithoutTitle returns a text for showing below its title: without a first heading that only

@@ -5,22 +5,36 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/util"
 )
 
-var standard = goldmark.New(
-	goldmark.WithExtensions(
-		extension.Table, extension.Strikethrough, extension.TaskList,
-		extension.NewFootnote(extension.WithFootnoteBacklinkHTML("")),
-	),
-	goldmark.WithParserOptions(
-		parser.WithBlockParsers(util.Prioritized(depthLimit{parser.NewBlockquoteParser()}, 0)),
-	),
-	goldmark.WithRendererOptions(html.WithUnsafe()), // Convert lets no HTML through
+var (
+	standardParser = parser.New(
+		parser.WithExtensions(
+			extension.TableParser, extension.StrikethroughParser,
+			extension.TaskListItemParser, extension.FootnoteParser,
+		),
+		parser.WithBlockParsers(
+			util.Prioritized[parser.BlockParser](depthLimit{parser.NewBlockquoteParser()}, 0),
+		),
+		// goldmark's own parser of links and its transformer of tables both have the priority 200.
+		parser.WithInlineParsers(
+			util.Prioritized[parser.InlineParser](labelLimit{parser.NewLinkParser()}, 199),
+		),
+		parser.WithParagraphTransformers(util.Prioritized[parser.ParagraphTransformer](textAboveTable{}, 201)),
+		parser.WithASTTransformers(util.Prioritized[parser.ASTTransformer](firstFootnotes{}, 0)),
+	)
+	standardRenderer = html.New(
+		html.WithExtensions(
+			extension.NewTableHTMLRenderer(), extension.NewStrikethroughHTMLRenderer(),
+			extension.NewTaskListItemHTMLRenderer(),
+			extension.NewFootnoteHTMLRenderer(extension.WithBacklinkHTML("")),
+		),
+		html.WithUnsafe(), // Convert lets no HTML through
+	)
 )
 
 var tagStart = regexp.MustCompile(`</?[A-Za-z][\w-]*`)

@@ -31,6 +31,17 @@ func TestCostlyMarkdownIsRefusedBeforeItCosts(t *testing.T) {
 	}
 }
 
+func TestNestedBracketsAreNotCopied(t *testing.T) {
+	r := strings.Repeat
+	source := r("[\n", 2000) + r("a\n", 20_000) + r("]", 2000)
+	fuzztest.Limit{Fixed: 1 << 20, PerByte: 2000}.Check(t, len(source), func() {
+		got, err := htmlconv.ConvertMarkdown(source, htmlconv.Options{})
+		if err != nil || strings.Count(got.Text, "]") != 2000 {
+			t.Errorf("got %.100q, %v", got.Text, err)
+		}
+	})
+}
+
 func TestLongMarkdownIsConverted(t *testing.T) {
 	section := "## Step\n\n- **Open** [it](https://a.example)\n  1. Type `a_b`\n\n|a|b|\n|-|-|\n|1|2|\n\n"
 	source := strings.Repeat(section, 250) + strings.Repeat("- ", 20) + "deep"

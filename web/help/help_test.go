@@ -114,6 +114,16 @@ func TestSearch(t *testing.T) {
 	}
 }
 
+func TestSearchFindsWordsWithUnusedMarks(t *testing.T) {
+	// The error lists the other pages, which are missing.
+	h, _ := help.New(fstest.MapFS{"index.md": {Data: []byte("# A\n\nSet max_open_ or a*b here.")}}, nil)
+	for _, query := range []string{"max_open_", "a*b"} {
+		if body := get(h, "/help/search?q="+query).Body.String(); !strings.Contains(body, "<mark>"+query+"</mark>") {
+			t.Errorf("%q is not found:\n%s", query, body)
+		}
+	}
+}
+
 func TestAskedAgain(t *testing.T) {
 	h := made(t)
 	tag := get(h, "/help/internals/rules").Header().Get("ETag")

@@ -7,11 +7,11 @@ import (
 	"path"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // page is one rendered file.
@@ -40,12 +40,15 @@ type section struct{ ID, Title string }
 type link struct{ page, anchor string }
 
 // markdown is CommonMark with tables. HTML inside of Markdown stays text: the renderer leaves it out.
-var markdown = goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+var (
+	markdown = parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID())
+	renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()))
+)
 
 // render turns one file into a page. Errors: no title, or goldmark's.
 func render(name string, source []byte) (*page, error) {
 	p := &page{Name: name, anchors: map[string]bool{}}
-	doc := markdown.Parser().Parse(text.NewReader(source))
+	doc := markdown.Parse(source)
 	current := passage{}
 	err := ast.Walk(doc, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
@@ -57,15 +60,18 @@ func render(name string, source []byte) (*page, error) {
 			current = p.heading(n, source)
 			return ast.WalkSkipChildren, nil
 		case *ast.Link:
-			p.link(n)
+			p.link(n, source)
 		case *ast.Image:
-			picture := p.resolve(string(n.Destination))
+			picture := p.resolve(n.Destination.Value(source))
 			p.pictures = append(p.pictures, picture)
-			n.Destination = []byte("/help/" + picture)
-		case *ast.Text:
-			current.text = append(append(current.text, n.Value(source)...), ' ')
-		case *ast.CodeBlock, *ast.FencedCodeBlock:
-			current.text = append(current.text, n.Lines().Value(source)...)
+			n.Destination = text.NewSingleLineValue("/help/"+picture, text.IdentityDecoder)
+		case *ast.Text, *ast.CodeSpan:
+			current.text = append(current.text, plain(n, source)...)
+			if !continued(n) {
+				current.text = append(current.text, ' ')
+			}
+		case *ast.CodeBlock:
+			current.text = append(current.text, n.Value.Bytes(source)...)
 		}
 		return ast.WalkContinue, nil
 	})
@@ -77,7 +83,7 @@ func render(name string, source []byte) (*page, error) {
 		return nil, fmt.Errorf("help: %s.md has no title", name)
 	}
 	var out bytes.Buffer
-	if err := markdown.Renderer().Render(&out, source, doc); err != nil {
+	if err := renderer.Render(&out, source, doc); err != nil {
 		return nil, fmt.Errorf("help: %s.md: %w", name, err)
 	}
 	p.Body = template.HTML(scrolling(out.String())) // made by goldmark from our own files, without their raw HTML
@@ -86,18 +92,18 @@ func render(name string, source []byte) (*page, error) {
 
 // heading notes the place and begins what is said below it.
 func (p *page) heading(n *ast.Heading, source []byte) passage {
-	title := string(plain(n, source))
-	id, _ := n.AttributeString("id")
-	anchor, _ := id.([]byte)
-	p.anchors[string(anchor)] = true
+	title := plain(n, source)
+	id, _ := n.Attribute("id")
+	anchor := id.Value(source)
+	p.anchors[anchor] = true
 	switch n.Level {
 	case 1:
 		p.Title = title
 		return passage{page: p, title: title}
 	case 2:
-		p.Sections = append(p.Sections, section{ID: string(anchor), Title: title})
+		p.Sections = append(p.Sections, section{ID: anchor, Title: title})
 	}
-	return passage{page: p, title: title, anchor: string(anchor)}
+	return passage{page: p, title: title, anchor: anchor}
 }
 
 func (p *page) keep(s passage) {
@@ -111,8 +117,8 @@ func (p *page) resolve(file string) string { return path.Join(path.Dir(p.Name), 
 
 // link turns the repository's way of linking pages (operations.md#health) into the binary's (/help/operate/operations#health). A
 // path that leads out of docs/ is not served; it is left as it is, for the reader of the repository.
-func (p *page) link(n *ast.Link) {
-	to := string(n.Destination)
+func (p *page) link(n *ast.Link, source []byte) {
+	to := n.Destination.Value(source)
 	file, anchor, _ := strings.Cut(to, "#")
 	switch {
 	case file == "" && anchor != "":
@@ -126,29 +132,39 @@ func (p *page) link(n *ast.Link) {
 		if anchor != "" {
 			href += "#" + anchor
 		}
-		n.Destination = []byte(href)
+		n.Destination = text.NewSingleLineValue(href, text.IdentityDecoder)
 	}
 }
 
+// continued reports whether a node is text that the next node continues on the same line. goldmark
+// divides text at unused marks, such as the underscores of a metric's name.
+func continued(n ast.Node) bool {
+	t, ok := n.(*ast.Text)
+	_, beforeText := n.NextSibling().(*ast.Text)
+	return ok && beforeText && !t.SoftLineBreak() && !t.HardLineBreak()
+}
+
 // plain is the text of a node without its marks.
-func plain(n ast.Node, source []byte) []byte {
-	var out []byte
-	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
-		if t, ok := c.(*ast.Text); ok {
-			out = append(out, t.Value(source)...)
-			continue
-		}
-		out = append(out, plain(c, source)...)
+func plain(n ast.Node, source []byte) string {
+	switch n := n.(type) {
+	case *ast.Text:
+		return n.Value.Str(source)
+	case *ast.CodeSpan:
+		return n.Value.Value(source)
 	}
-	return out
+	var out strings.Builder
+	for c := range n.Children() {
+		out.WriteString(plain(c, source))
+	}
+	return out.String()
 }
 
 // scrolling lets wide tables and code scroll by themselves, by key as well. Both tags come from the renderer only: text
 // holds them escaped.
-func scrolling(html string) string {
+func scrolling(body string) string {
 	return strings.NewReplacer(
 		"<table>", `<div class="wide" role="group" aria-label="Table" tabindex="0"><table>`, "</table>", "</table></div>",
 		"<pre>", `<pre tabindex="0">`,
 		"<th>", `<th scope="col">`,
-	).Replace(html)
+	).Replace(body)
 }

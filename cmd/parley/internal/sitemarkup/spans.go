@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark-emoji/definition"
+	"github.com/yuin/goldmark-emoji/v2/definition"
 )
 
 // boldMark copies the start or end of bold text.

@@ -1,0 +1,24 @@
+package htmlconv_test
+
+import (
+	"strings"
+	"testing"
+
+	"parley/service/htmlconv"
+)
+
+func TestMarkdownThatNeedsMoreThanGoldmarksDefaults(t *testing.T) {
+	for _, c := range []struct{ name, source, want string }{
+		{"text above a table, and a rule below it", "Prices\n|a|b|\n|-|-|\n|1|2|\n---", "Prices\n\n| a | b |"},
+		{"a footnote that is defined twice", "a[^1]\n\n[^1]: first\n[^1]: second", "first"},
+		{"brackets in a label", "[a [b] c](https://a.example)", "c](https://a.example)"},
+		{"a reference of two lines", "x\n[a\nb]\n\n[a b]: https://a.example", "[a b](https://a.example)"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			got, err := htmlconv.ConvertMarkdown(c.source, htmlconv.Options{})
+			if err != nil || !strings.Contains(got.Text, c.want) {
+				t.Errorf("got %q, %v; want %q in it", got.Text, err, c.want)
+			}
+		})
+	}
+}
