@@ -14,18 +14,24 @@ import (
 var (
 	standardParser = parser.New(
 		parser.WithExtensions(
-			extension.TableParser, extension.StrikethroughParser,
-			extension.TaskListItemParser, extension.FootnoteParser,
+			extension.NewTableParser(), extension.NewStrikethroughParser(),
+			extension.NewTaskListItemParser(), extension.NewFootnoteParser(),
 		),
 		parser.WithBlockParsers(
 			util.Prioritized[parser.BlockParser](depthLimit{parser.NewBlockquoteParser()}, 0),
+			// goldmark's own parsers of footnotes and paragraphs have the priorities 999 and 1000.
+			util.Prioritized[parser.BlockParser](footnoteGuard{parser.NewBlockquoteParser()}, 998),
+			util.Prioritized[parser.BlockParser](indentedDelimiters{parser.NewParagraphParser()}, 999),
 		),
 		// goldmark's own parser of links and its transformer of tables both have the priority 200.
 		parser.WithInlineParsers(
 			util.Prioritized[parser.InlineParser](labelLimit{parser.NewLinkParser()}, 199),
 		),
 		parser.WithParagraphTransformers(util.Prioritized[parser.ParagraphTransformer](textAboveTable{}, 201)),
-		parser.WithASTTransformers(util.Prioritized[parser.ASTTransformer](firstFootnotes{}, 0)),
+		parser.WithASTTransformers(
+			util.Prioritized[parser.ASTTransformer](firstFootnotes{}, 0),
+			util.Prioritized[parser.ASTTransformer](headingCheckboxes{}, 1),
+		),
 	)
 	standardRenderer = html.New(
 		html.WithExtensions(

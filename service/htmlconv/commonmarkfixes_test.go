@@ -11,6 +11,13 @@ func TestMarkdownThatNeedsMoreThanGoldmarksDefaults(t *testing.T) {
 	for _, c := range []struct{ name, source, want string }{
 		{"text above a table, and a rule below it", "Prices\n|a|b|\n|-|-|\n|1|2|\n---", "Prices\n\n| a | b |"},
 		{"a footnote that is defined twice", "a[^1]\n\n[^1]: first\n[^1]: second", "first"},
+		{"a checked heading", "- # [x] Title", "# ☑ Title"},
+		{"an unchecked heading", "- [ ] Title\n  ===", "# ☐ Title"},
+		{"an indented hyphen below text", "a\n    -\nb | c", "a - b | c"},
+		{"an indented delimiter row", "> a|b\n>     -|-\n> c", "> a|b -|- c"},
+		{"a table in a list", "10. a|b\n    -|-", "| a | b |"},
+		{"a bracket in the label of a footnote", "a\n[^b[c]: note", `a \[^b\[c]: note`},
+		{"an escaped bracket in the label of a footnote", "a[^b\\[c]\n\n[^b\\[c]: note", "a¹"},
 		{"brackets in a label", "[a [b] c](https://a.example)", "c](https://a.example)"},
 		{"a reference of two lines", "x\n[a\nb]\n\n[a b]: https://a.example", "[a b](https://a.example)"},
 	} {
