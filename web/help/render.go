@@ -41,7 +41,7 @@ type link struct{ page, anchor string }
 
 // markdown is CommonMark with tables. HTML inside of Markdown stays text: the renderer leaves it out.
 var (
-	markdown = parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID())
+	markdown = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID())
 	renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()))
 )
 
