@@ -80,20 +80,15 @@ type firstFootnotes struct{}
 
 func (firstFootnotes) Transform(root *ast.Document, r text.Reader, _ parser.Context) {
 	defined := map[string]bool{}
-	var visit func(parent ast.Node)
-	visit = func(parent ast.Node) {
-		for n := range parent.Children() {
-			visit(n)
-			footnote, ok := n.(*extast.FootnoteDefinition)
-			if !ok {
-				continue
-			}
+	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+		if footnote, ok := n.(*extast.FootnoteDefinition); ok && entering {
 			label := footnote.Label.Str(r.Source())
 			if defined[label] {
-				parent.RemoveChild(n)
+				// Nothing refers to an empty label. The node stays, as it may contain other definitions.
+				footnote.Label = text.NewSingleLineValueFromString("", text.IdentityDecoder)
 			}
 			defined[label] = true
 		}
-	}
-	visit(root)
+		return ast.WalkContinue, nil
+	})
 }

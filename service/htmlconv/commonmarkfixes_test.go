@@ -11,6 +11,8 @@ func TestMarkdownThatNeedsMoreThanGoldmarksDefaults(t *testing.T) {
 	for _, c := range []struct{ name, source, want string }{
 		{"text above a table, and a rule below it", "Prices\n|a|b|\n|-|-|\n|1|2|\n---", "Prices\n\n| a | b |"},
 		{"a footnote that is defined twice", "a[^1]\n\n[^1]: first\n[^1]: second", "first"},
+		{"a second definition within the first", "a[^1]\n\n[^1]: first\n\n    [^1]: second", "first"},
+		{"a footnote within a second definition", "a[^1][^2]\n\n[^1]: b\n[^1]: [^2]: other", "other"},
 		{"a checked heading", "- # [x] Title", "# ☑ Title"},
 		{"an unchecked heading", "- [ ] Title\n  ===", "# ☐ Title"},
 		{"an indented hyphen below text", "a\n    -\nb | c", "a - b | c"},
