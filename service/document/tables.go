@@ -114,6 +114,6 @@ func countCells(line []byte) int {
 
 // trimRow removes the bars at both ends of a row.
 func trimRow(line []byte) []byte {
-	line = bytes.TrimPrefix(bytes.Trim(line, " \t\n"), []byte("|"))
+	line = bytes.TrimPrefix(bytes.Trim(line, " \t\r\n"), []byte("|"))
 	return bytes.TrimSuffix(line, []byte("|"))
 }
