@@ -48,6 +48,7 @@ func TestHTML(t *testing.T) {
 		{"table", "Hi\n|a|b|\n|-|-|\n|*1*|x\\|y|\nBye", "<p>Hi</p>" + table + "<p>Bye</p>"},
 		{"too many cells", "a|b\n-|-\n*1*|x\\|y\n1|2|3", table + "<p>1|2|3</p>"},
 		{"a carriage return is not a column", "a|b|c\n-|-|\r\r\n1|2|3", "<p>a|b|c<br>-|-|<br>1|2|3</p>"},
+		{"an escaped bar at the end of a row", "a|b\n-|-\n*1*|x\\|", strings.Replace(table, "x|y", "x|", 1)},
 		{"code", "```go\n<b>\n```", `<pre dir="ltr" tabindex="0"><code>&lt;b&gt;</code></pre>`},
 		{"escapes", `1\. \*a\* C:\\x`, `<p>1. *a* C:\x</p>`},
 		{"emphasis", "***a*** un**fair**", "<p><em><strong>a</strong></em> un<strong>fair</strong></p>"},

@@ -46,7 +46,8 @@ func newTable(lines []text.Segment, source []byte) *extast.Table {
 // splitRow returns the contents of the cells of a row, without the spaces around them.
 func splitRow(line text.Segment, source []byte) []text.Segment {
 	line = line.TrimLeftSpace(source).TrimRightSpace(source)
-	if source[line.Stop-1] == '|' {
+	row := source[line.Start:line.Stop]
+	if bytes.HasSuffix(row, []byte("|")) && !bytes.HasSuffix(row, []byte(`\|`)) {
 		line.Stop--
 	}
 	if source[line.Start] == '|' {
