@@ -25,3 +25,18 @@ func FuzzConvert(f *testing.F) {
 		}
 	})
 }
+
+func FuzzConvertMarkdown(f *testing.F) {
+	seeds := []string{
+		"# a {#b}\n\n**c** ~~d~~ `e` [f [g]](https://a.example) ![h][i] <b>j</b>\n\n[i]: //a.example",
+		"- [x] a\n  1. b\n- # [ ] c\n\n> d\n    -\n\n```\ne\n```",
+		"a[^1]\n|b|c|\n|-|:-:|\n|`\\|`|d|\n---\n[^1]: e\n[^1]: [^2]: f\n[^g[h]: i",
+	}
+	limit := fuzztest.Limit{Fixed: 4 << 20, PerByte: 10_000}
+	fuzztest.Run(f, limit, seeds, func(t *testing.T, source string) {
+		_, err := htmlconv.ConvertMarkdown(source, htmlconv.Options{})
+		if err != nil && !errors.Is(err, htmlconv.ErrTooLarge) {
+			t.Error(err)
+		}
+	})
+}
