@@ -44,7 +44,7 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 
 // An inbox has its own limits for new conversations, and says so to whoever reaches one.
 func TestF31AnInboxLimitsNewConversations(t *testing.T) {
-	for setting, limits := range map[string]protocol.InboxConfig{"address_starts": {AddressStarts: new(int32(2))}, "inbox_starts": {InboxStarts: new(int32(2))}, "visitor_starts": {VisitorStarts: ptr(4)}} {
+	for setting, limits := range map[string]protocol.InboxConfig{"address_starts": {AddressStarts: new(int32(2))}, "inbox_starts": {InboxStarts: new(int32(2))}, "visitor_starts": {VisitorStarts: new(int32(4))}} {
 		t.Run(setting, func(t *testing.T) {
 			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
