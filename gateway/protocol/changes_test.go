@@ -96,9 +96,12 @@ func checkDiff[T protocol.Row | protocol.Conv](t *rapid.T) {
 		if rapid.Bool().Draw(t, "another value") {
 			fill(t, value)
 		}
-		if a, b := reflect.ValueOf(before).FieldByIndex(f.Index), reflect.ValueOf(after).FieldByIndex(f.Index); f.Name == "Messaging" &&
-			reflected(t, a.Interface()) == reflected(t, b.Interface()) && !reflect.DeepEqual(a.Interface(), b.Interface()) {
-			continue // its list is empty in one and nil in the other, so it is sent again, which does no harm
+		a := reflect.ValueOf(before).FieldByIndex(f.Index).Interface()
+		b := reflect.ValueOf(after).FieldByIndex(f.Index).Interface()
+		// JSON is the same for an empty list and nil, and for an invalid byte and U+FFFD. Sending it again does no harm.
+		ambiguous := f.Name == "Messaging" || strings.Contains(reflected(t, a), "\ufffd")
+		if ambiguous && reflected(t, a) == reflected(t, b) && !reflect.DeepEqual(a, b) {
+			continue
 		}
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		want := "{}"
