@@ -1,172 +1,174 @@
-// kit/contrast.ts
-function e(e) {
-	let [t, n, r] = [
-		1,
-		3,
-		5
-	].map((t) => {
-		let n = Number.parseInt(e.slice(t, t + 2), 16) / 255;
-		return n <= .04045 ? n / 12.92 : ((n + .055) / 1.055) ** 2.4;
-	});
-	return .2126 * t + .7152 * n + .0722 * r > .2;
-}
 // kit/locale.ts
-var t = (e) => e?.toLowerCase().split(/[-_]/)[0];
-function n(e, n) {
-	return n.map(t).find((t) => Object.keys(e).includes(t)) ?? "en";
-}
-// loader/styles.ts
-function r(e, t) {
-	try {
-		let n = new CSSStyleSheet();
-		n.replaceSync(t), e.adoptedStyleSheets = [n];
-	} catch {
-		e.appendChild(document.createElement("style")).textContent = t;
-	}
+var e = (e) => e?.toLowerCase().split(/[-_]/)[0];
+function t(t, n) {
+	return n.map(e).find((e) => Object.keys(t).includes(e)) ?? "en";
 }
 // loader/words.ts
-var i = {
+var n = {
 	en: ["Answer", "Not now"],
 	de: ["Antworten", "Jetzt nicht"],
 	pl: ["Odpowiedz", "Nie teraz"],
 	fr: ["Répondre", "Pas maintenant"],
 	es: ["Responder", "Ahora no"],
 	ar: ["الرد", "ليس الآن"]
-}, a = "\n:host{all:initial!important;--b:#0b6c80;--on:#fff;--z:2147483000;--x:24px;--y:24px;--card:#fff;--ink:#121a1c;--edge:#1020241f}\nsection{position:fixed;bottom:calc(74px + var(--y));right:var(--x);z-index:var(--z);box-sizing:border-box;width:21.43em;max-width:calc(100vw - 48px);max-height:calc(100vh - 98px - var(--y));overflow:auto;padding:14px 16px 12px;border-radius:16px;background:var(--card);color:var(--ink);box-shadow:0 0 0 1px var(--edge),0 16px 40px #10202433;font:.875em/1.45 system-ui,sans-serif}\nsection:empty{display:none}\n.left{right:auto;left:var(--x)}.low{bottom:var(--y)}\nb{font-weight:600}p{margin:2px 0 12px;overflow-wrap:anywhere;white-space:pre-line}\ndiv{display:flex;gap:8px}\nbutton{min-height:44px;padding:0 14px;border:0;border-radius:8px;background:none;color:inherit;font:600 1em/1 system-ui,sans-serif;cursor:pointer}\nbutton:first-child{background:var(--b);color:var(--on)}\nbutton:focus-visible{outline:2px solid var(--ink);outline-offset:2px}\n.dark{--card:#1b2325;--ink:#e6ecee;--edge:#ffffff24}\n@media(prefers-reduced-motion:no-preference){section{animation:in .18s ease-out}@keyframes in{from{opacity:0;transform:translateY(8px)}}}\n@media(forced-colors:active){section,button{border:1px solid}}\n@media print{section{display:none}}\n";
-function o(e, { origin: t, pathname: n, search: r }) {
-	let i = s(n), a = [
+}, 
+// loader/proactive.ts
+r = "\n:host{all:initial!important;--b:#0b6c80;--on:#fff;--z:2147483000;--x:24px;--y:24px;--card:#fff;--ink:#121a1c;--edge:#1020241f}\nsection{position:fixed;bottom:calc(74px + var(--y));right:var(--x);z-index:var(--z);box-sizing:border-box;width:21.43em;max-width:calc(100vw - 48px);max-height:calc(100vh - 98px - var(--y));overflow:auto;padding:14px 16px 12px;border-radius:16px;background:var(--card);color:var(--ink);box-shadow:0 0 0 1px var(--edge),0 16px 40px #10202433;font:.875em/1.45 system-ui,sans-serif}\nsection:empty{display:none}\n.left{right:auto;left:var(--x)}.low{bottom:var(--y)}\nb{font-weight:600}p{margin:2px 0 12px;overflow-wrap:anywhere;white-space:pre-line}\ndiv{display:flex;gap:8px}\nbutton{min-height:44px;padding:0 14px;border:0;border-radius:8px;background:none;color:inherit;font:600 1em/1 system-ui,sans-serif;cursor:pointer}\nbutton:first-child{background:var(--b);color:var(--on)}\nbutton:focus-visible{outline:2px solid var(--ink);outline-offset:2px}\n.dark{--card:#1b2325;--ink:#e6ecee;--edge:#ffffff24}\n@media(prefers-reduced-motion:no-preference){section{animation:in .18s ease-out}@keyframes in{from{opacity:0;transform:translateY(8px)}}}\n@media(forced-colors:active){section,button{border:1px solid}}\n@media print{section{display:none}}\n";
+function i(e, { origin: t, pathname: n, search: r }) {
+	let i = a(n), o = [
 		i,
 		i + r,
 		t + i,
 		t + i + r
-	], o = (e) => RegExp(`^${s(e).replace(/[.+?^${}()|[\]\\]/g, "\\$&").replace(/\*/g, ".*")}$`, "i");
-	return e.length === 0 || e.some((e) => a.some((t) => o(e).test(t)));
+	];
+	return e.length === 0 || e.some((e) => o.some((t) => ((e) => RegExp(`^${a(e).replace(/[.+?^${}()|[\]\\]/g, "\\$&").replace(/\*/g, ".*")}$`, "i"))(e).test(t)));
 }
-function s(e) {
+function a(e) {
 	try {
 		return decodeURI(e);
 	} catch {
 		return e;
 	}
 }
-function c() {
-	let e = document.activeElement;
-	for (; e?.shadowRoot?.activeElement;) e = e.shadowRoot.activeElement;
-	return e?.matches("input,textarea,select,iframe,[contenteditable]") === !0;
-}
-function l(e) {
+function o(e) {
 	let t = document.querySelector(`script[data-key="${e}"]`);
 	return {
 		...window.parleySettings,
 		...t?.dataset
 	};
 }
-function u(e, t) {
-	let [{ locale: r }, a] = [l(e), t.get("state").locale];
-	return n(i, [r, ...navigator.languages]) === a ? r || navigator.language : a;
-}
-var d = Date.now();
-function f(e, t) {
+var s = Date.now();
+function c(e, t) {
 	let n = new URLSearchParams({
 		...t,
-		n: `${++d}`
+		n: `${++s}`
 	});
 	return import(
 		/* @vite-ignore */
 		`${import.meta.url.replace(/[^/]*$/, "")}${e}?${n}`
 ).then((e) => e.default, () => void 0);
 }
-var p = /token|secret|passw|pwd|signature|session|jwt|credential|api_?key|^(o?auth|pass|pin|otp|key|code|sig|sid|hash|hmac|nonce|state|ticket)$/i;
-function m(e) {
+var l = /token|secret|passw|pwd|signature|session|jwt|credential|api_?key|^(o?auth|pass|pin|otp|key|code|sig|sid|hash|hmac|nonce|state|ticket)$/i;
+function u(e) {
 	return e.replace(/([?&;#])([^=&;#]*)=([^&;#]+)/g, (e, t, n, r) => {
 		let i = /[a-z\d]{20,}/i.exec(r)?.[0] ?? "";
-		return p.test(s(n)) || /\d/.test(i) && /\D/.test(i) ? `${t}${n}=` : e;
+		return l.test(a(n)) || /\d/.test(i) && /\D/.test(i) ? `${t}${n}=` : e;
 	});
 }
-var h = 200, g = 0;
-async function _(e, t) {
-	let n = e.text && o(e.pages ?? [], location) ? [e] : [], r = {
+var d = 200, f = 0;
+async function p(e, t) {
+	let n = e.text && i(e.pages ?? [], location) ? [e] : [], r = {
 		key: e.key,
-		page: m(location.href).slice(0, 2e3),
+		page: u(location.href).slice(0, 2e3),
 		language: t
 	};
-	return [...e.rules && ++g <= h && await f("proactive-visit.js", r) || [], ...n];
+	return [...e.rules && ++f <= d && await c("proactive-visit.js", r) || [], ...n];
 }
-var v = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], y = /* @__PURE__ */ new Set();
-function b(e) {
-	let t = new URL(import.meta.url).origin;
-	if (y.has(e.key) || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
-	let { key: n } = e;
-	y.add(n);
-	let r = /* @__PURE__ */ new Set(), i = (e) => {
-		let [t, i] = v(n, e);
-		return !r.has(t) && w(t) !== i;
-	}, a, o, s = setInterval(() => {
-		let l = /"known":true/.test(w(`parley:${n}`) ?? ""), d = (window.parleyLoaded?.key ?? n) !== n;
-		if ((l || d) && (o?.remove(), o = void 0), l || !e.rules && !i(e)) return clearInterval(s);
-		if (d) return;
-		let p = window.$parley;
-		if (!p?.isOpen) return;
-		let m = {
+var m = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], h = /* @__PURE__ */ new Set();
+function g(e) {
+	let i = new URL(import.meta.url).origin;
+	if (h.has(e.key) || e.origins?.length && ![...e.origins, i].includes(location.origin)) return;
+	let { key: a } = e;
+	h.add(a);
+	let s = /* @__PURE__ */ new Set(), l = (e) => {
+		let [t, n] = m(a, e);
+		return !s.has(t) && y(t) !== n;
+	}, u, d, f = setInterval(() => {
+		let h = /"known":true/.test(y(`parley:${a}`) ?? ""), g = (window.parleyLoaded?.key ?? a) !== a;
+		if ((h || g) && (d?.remove(), d = void 0), h || !e.rules && !l(e)) return clearInterval(f);
+		if (g) return;
+		let b = window.$parley;
+		if (!b?.isOpen) return;
+		let x = {
 			href: location.href,
-			language: u(n, p)
+			language: function(e, r) {
+				let [{ locale: i }, a] = [o(e), r.get("state").locale];
+				return t(n, [i, ...navigator.languages]) === a ? i || navigator.language : a;
+			}(a, b)
 		};
-		if (a?.href !== m.href || a.language !== m.language) {
-			let t = a = {
-				...a?.href === m.href ? a : { since: Date.now() },
-				...m
+		if (u?.href !== x.href || u.language !== x.language) {
+			let t = u = {
+				...u?.href === x.href ? u : { since: Date.now() },
+				...x
 			};
-			_(e, m.language).then((e) => Object.assign(t, { messages: e }));
+			p(e, x.language).then((e) => Object.assign(t, { messages: e }));
 		}
-		if (!a.messages) return;
-		let h = a.messages.find(i), g = o?.message.rule === h?.rule && (!h || o?.message.text === h.text);
-		o && !g && (o.remove(), o = void 0), o || !h || a.done || Date.now() - a.since < (h.after_ms ?? 0) || p.isOpen() || c() || (o = {
-			message: h,
-			remove: x(e, h, p, () => {
-				let [e, t] = v(n, h);
-				T(e, t), r.add(e), a.done = !0, o = void 0;
-			}, t)
-		}, h.rule && f("proactive-shown.js", {
-			key: n,
-			rule: h.rule
+		if (!u.messages) return;
+		let S = u.messages.find(l), C = d?.message.rule === S?.rule && (!S || d?.message.text === S.text);
+		d && !C && (d.remove(), d = void 0), d || !S || u.done || Date.now() - u.since < (S.after_ms ?? 0) || b.isOpen() || function() {
+			let e = document.activeElement;
+			for (; e?.shadowRoot?.activeElement;) e = e.shadowRoot.activeElement;
+			return e?.matches("input,textarea,select,iframe,[contenteditable]") === !0;
+		}() || (d = {
+			message: S,
+			remove: function(e, i, a, s, c) {
+				let l = o(e.key), { locale: u } = a.get("state"), [d, f] = n[t(n, [u])], p = document.createElement("div"), m = p.attachShadow({ mode: "open" });
+				{
+					let e = m, t = r;
+					try {
+						let n = new CSSStyleSheet();
+						n.replaceSync(t), e.adoptedStyleSheets = [n];
+					} catch {
+						e.appendChild(document.createElement("style")).textContent = t;
+					}
+				}
+				let h = l.color ?? e.brand;
+				h && p.style.setProperty("--b", h), h && (
+				// kit/contrast.ts
+				function(e) {
+					let [t, n, r] = [
+						1,
+						3,
+						5
+					].map((t) => {
+						let n = Number.parseInt(e.slice(t, t + 2), 16) / 255;
+						return n <= .04045 ? n / 12.92 : ((n + .055) / 1.055) ** 2.4;
+					});
+					return .2126 * t + .7152 * n + .0722 * r > .2;
+				})(h) && p.style.setProperty("--on", "#121a1c"), l.zIndex && p.style.setProperty("--z", l.zIndex);
+				for (let t of ["x", "y"]) e.place?.[t] && p.style.setProperty(`--${t}`, `${e.place[t]}px`);
+				let g = m.appendChild(document.createElement("section"));
+				g.setAttribute("role", "status"), g.setAttribute("aria-label", i.from), g.dir = u === "ar" ? "rtl" : "ltr";
+				let y = l.theme === "dark" || l.theme !== "light" && matchMedia("(prefers-color-scheme:dark)").matches;
+				for (let [t, n] of Object.entries({
+					dark: y,
+					left: l.position ? l.position === "left" : !!e.place?.left,
+					low: !!l.launcher
+				})) g.classList.toggle(t, n);
+				let b = () => {
+					m.activeElement && document.getElementById("parley")?.shadowRoot?.querySelector("button")?.focus(), p.remove(), removeEventListener("parley:visibility_changed", x);
+				}, x = () => {
+					s(), b();
+				}, S = (e) => {
+					s(), b(), v(e);
+				}, C = (e, t, n = "") => {
+					let r = e.appendChild(document.createElement(t));
+					return r.textContent = n, r;
+				};
+				return g.onkeydown = ({ key: e }) => {
+					e === "Escape" && S("dismissed");
+				}, addEventListener("parley:visibility_changed", x), document.documentElement.append(p), requestAnimationFrame(() => {
+					C(g, "b", i.from).dir = "auto", C(g, "p", i.text).dir = "auto";
+					let e = C(g, "div");
+					C(e, "button", d).onclick = () => {
+						S("answered"), _(i, a, c);
+					}, C(e, "button", f).onclick = () => S("dismissed"), v("shown");
+				}), b;
+			}(e, S, b, () => {
+				let [e, t] = m(a, S);
+				(function(e, t) {
+					try {
+						localStorage.setItem(e, t);
+					} catch {}
+				})(e, t), s.add(e), u.done = !0, d = void 0;
+			}, i)
+		}, S.rule && c("proactive-shown.js", {
+			key: a,
+			rule: S.rule
 		}));
 	}, 500);
 }
-function x(t, o, s, c, u) {
-	let d = l(t.key), { locale: f } = s.get("state"), [p, m] = i[n(i, [f])], h = document.createElement("div"), g = h.attachShadow({ mode: "open" });
-	r(g, a);
-	let _ = d.color ?? t.brand;
-	_ && h.style.setProperty("--b", _), _ && e(_) && h.style.setProperty("--on", "#121a1c"), d.zIndex && h.style.setProperty("--z", d.zIndex);
-	for (let e of ["x", "y"]) t.place?.[e] && h.style.setProperty(`--${e}`, `${t.place[e]}px`);
-	let v = g.appendChild(document.createElement("section"));
-	v.setAttribute("role", "status"), v.setAttribute("aria-label", o.from), v.dir = f === "ar" ? "rtl" : "ltr";
-	let y = d.theme === "dark" || d.theme !== "light" && matchMedia("(prefers-color-scheme:dark)").matches;
-	for (let [e, n] of Object.entries({
-		dark: y,
-		left: d.position ? d.position === "left" : !!t.place?.left,
-		low: !!d.launcher
-	})) v.classList.toggle(e, n);
-	let b = () => {
-		g.activeElement && document.getElementById("parley")?.shadowRoot?.querySelector("button")?.focus(), h.remove(), removeEventListener("parley:visibility_changed", x);
-	}, x = () => {
-		c(), b();
-	}, w = (e) => {
-		c(), b(), C(e);
-	}, T = (e, t, n = "") => {
-		let r = e.appendChild(document.createElement(t));
-		return r.textContent = n, r;
-	};
-	return v.onkeydown = ({ key: e }) => {
-		e === "Escape" && w("dismissed");
-	}, addEventListener("parley:visibility_changed", x), document.documentElement.append(h), requestAnimationFrame(() => {
-		T(v, "b", o.from).dir = "auto", T(v, "p", o.text).dir = "auto";
-		let e = T(v, "div");
-		T(e, "button", p).onclick = () => {
-			w("answered"), S(o, s, u);
-		}, T(e, "button", m).onclick = () => w("dismissed"), C("shown");
-	}), b;
-}
-function S({ text: e, from: t }, n, r) {
+function _({ text: e, from: t }, n, r) {
 	let i = () => {
 		(document.getElementById("parley")?.shadowRoot?.querySelector("iframe"))?.contentWindow?.postMessage({
 			parley: "proactive",
@@ -176,7 +178,7 @@ function S({ text: e, from: t }, n, r) {
 	};
 	n.get("state").ready ? i() : addEventListener("parley:ready", i, { once: !0 }), n.open();
 }
-function C(e) {
+function v(e) {
 	let t = {
 		id: `proactive ${e}`,
 		at: Date.now(),
@@ -185,16 +187,11 @@ function C(e) {
 	};
 	for (let e of ["proactive", "*"]) dispatchEvent(new CustomEvent(`parley:${e}`, { detail: t }));
 }
-function w(e) {
+function y(e) {
 	try {
 		return localStorage.getItem(e);
 	} catch {
 		return null;
 	}
 }
-function T(e, t) {
-	try {
-		localStorage.setItem(e, t);
-	} catch {}
-}
-export { b as default, o as here, m as withoutSecrets };
+export { g as default, i as here, u as withoutSecrets };

@@ -1,1 +1,0 @@
-import{Mi as e,f as t,h as n,ji as r}from"./first-WKhrQWXN.js";import{n as i}from"./locales-BoaroWLp.js";function a(){let a=r();n();let o=e(e=>e.queues!==null&&e.queues.length<t(e).length),s=a.session.customRole?.scope;return s===`own`?i(`youSeeOwn`):s===`team`?i(`youSeeTeam`):o?i(`whichYouSee`):null}export{a as t};

@@ -1,0 +1,1 @@
+import{_ as e}from"./i18n-lOFgrD3K.js";var{t,count:n,list:r}=e();export{t};

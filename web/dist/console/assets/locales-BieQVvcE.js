@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-BiJz8pI6.js";var{t}=e();export{t};

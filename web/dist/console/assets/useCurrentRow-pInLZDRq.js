@@ -1,1 +1,0 @@
-import{r as e}from"./rolldown-runtime-XKyaHtl9.js";import{y as t}from"./vendor-D7A2GKRn.js";import{ji as n}from"./first-WKhrQWXN.js";var r=e(t(),1);function i(e){let{subscriptions:t,conversations:i}=n();(0,r.useEffect)(()=>{if(e!==null)return t.subscribe(`view`,{conv:e},({value:t,error:n})=>{t?i.row(t.row):n?.code===`not_found`&&i.hide(e)}).close},[t,i,e])}export{i as t};

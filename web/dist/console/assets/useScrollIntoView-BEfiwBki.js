@@ -1,0 +1,1 @@
+import{r}from"./rolldown-runtime-BLXQ4ufn.js";import{y as t}from"./vendor-DNMuEqad.js";var n=r(t(),1);function e(r){let t=n.useRef(null);return n.useEffect(()=>{r&&t.current?.scrollIntoView({block:`nearest`})},[r]),t}export{e as t};

@@ -1,0 +1,1 @@
+var e=`parley: take over`;function t(e,t,n){e.addEventListener(`message`,({source:r,origin:i,data:a})=>{i===e.location.origin&&r&&r.top===r&&(a?.newValue&&e.dispatchEvent(new StorageEvent(`storage`,a)),a===`parley: take over`&&r.postMessage(Object.fromEntries(n.names(`parley:${t}:`).map(e=>[e,n.get(e)])),i))})}export{t as n,e as t};

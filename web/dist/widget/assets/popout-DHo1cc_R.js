@@ -1,1 +1,0 @@
-var e=`parley: take over`;function t(e,t,n){e.addEventListener(`message`,({source:r,origin:i,data:a})=>{let o=r;i===e.location.origin&&o&&o.top===o&&(a?.newValue&&e.dispatchEvent(new StorageEvent(`storage`,a)),a===`parley: take over`&&o.postMessage(Object.fromEntries(n.names(`parley:${t}:`).map(e=>[e,n.get(e)])),i))})}export{t as n,e as t};
