@@ -128,7 +128,8 @@ func (w *logWriter) readCut(ctx context.Context) (c queuedCut, err error) {
 		return c, err
 	}
 	now := w.opts.Now().Add(time.Millisecond - 1).Truncate(time.Millisecond)
-	if c = (queuedCut{since: now, at: now, end: taken.At, begins: w.end == nil}); c.begins {
+	c = queuedCut{since: now, at: now, end: taken.At, begins: w.end == nil}
+	if c.begins {
 		return c, nil
 	}
 	if c.runs, err = w.opts.Cutter.Read(ctx, w.end, taken, RetainBytes); err != nil {
