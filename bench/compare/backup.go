@@ -33,6 +33,7 @@ func withContinuousBackup(at int) func(context.Context, string, []string, ...str
 
 // runWithBackup fails if the server has stored no log, because a build without the setting would seem to pay nothing for it.
 func runWithBackup(ctx context.Context, client string, scenario []string, server string) (*report, error) {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return nil, err

@@ -59,6 +59,7 @@ func (r RestoreReport) Write(w io.Writer) {
 // Restore writes past conversations to a node with a continuous backup, removes its data folder, and measures the restore and the first
 // start. It works in h.Dir.
 func (r Runner) Restore(ctx context.Context, run history.Scenario, h HistoryOptions) (report RestoreReport, err error) {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return report, err

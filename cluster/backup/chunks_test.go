@@ -31,6 +31,7 @@ func must(t *testing.T, err error) {
 }
 
 func keyPair(t *testing.T) (backup.Recipients, backup.Identities) {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	must(t, err)
 	r, err := backup.ParseRecipients(key.Recipient().String())

@@ -29,6 +29,7 @@ func ParseRecipients(texts ...string) (Recipients, error) {
 	slices.Sort(all)
 	r := Recipients{texts: slices.Compact(all)}
 	for _, text := range r.texts {
+		//lint:ignore SA1019 the replacement refuses the X25519 keys of existing settings
 		keys, err := age.ParseRecipients(strings.NewReader(text))
 		if err != nil { // the text is not shown, because it may be a private key
 			return Recipients{}, errors.New("a recipient is not a public key of age: give the age1… that age-keygen prints, and not the private key or its file")

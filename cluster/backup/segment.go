@@ -63,6 +63,7 @@ func (s *segment) encode(to Recipients) ([]byte, error) {
 		body.uint(uint64(f.shard))
 		body = append(append(append(body, f.ref.Conv[:]...), f.ref.Hash[:]...), f.name[:]...)
 	}
+	//lint:ignore SA1019 S2 is the format of stored logs
 	sealed, err := to.encrypt(s2.EncodeBetter(nil, body))
 	if err != nil {
 		return nil, fmt.Errorf("backup: %w", err)

@@ -79,6 +79,7 @@ func withShippers(t *testing.T, test func(t *testing.T, s *shipping)) {
 }
 
 func (s *shipping) newKey() backup.Recipients {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		s.t.Fatal(err)

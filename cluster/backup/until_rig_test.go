@@ -54,6 +54,7 @@ func newLoggedCentre(t *testing.T, like *loggedCentre) *loggedCentre {
 	c := &loggedCentre{t: t, d: Folder{FS: vfs.NewMem(), Dir: "backups"}, term: 5, files: map[logFile]string{}}
 	o := journaltest.Options(vfs.NewMem())
 	o.Shards, o.RetainBytes = 3, 1<<20
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	c.check(err)
 	c.keys = Identities{key}

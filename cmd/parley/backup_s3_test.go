@@ -68,6 +68,7 @@ func await(try func() error) error {
 
 // cmdKeyPair is `keypair FILE VARIABLE`. It writes a private key of age to the file, and stores its public key in the variable.
 func cmdKeyPair(ts *testscript.TestScript, _ bool, args []string) {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	ts.Check(err)
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte("# a comment\n"+key.String()+"\n"), 0o600))

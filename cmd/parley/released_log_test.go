@@ -64,6 +64,7 @@ func (c *releasedCentre) expectArticle(article string) {
 
 // newReleasedLog returns a log with a new key.
 func newReleasedLog(t *testing.T) *releasedLog {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	do(t, err)
 	return &releasedLog{Identity: key.String()}

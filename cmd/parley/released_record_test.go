@@ -131,6 +131,7 @@ func recordCentre(t *testing.T, r releasedProgram) {
 
 // recordChunkedBackups records an incremental backup before a change, and one after it.
 func (c *releasedCentre) recordChunkedBackups(t *testing.T, n *program, dir string, r releasedProgram, change func()) {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	do(t, err)
 	backups := t.TempDir()

@@ -81,6 +81,7 @@ func (b Backup) validate(add func(key, format string, args ...any)) {
 		add("backup.at", "%q is not a time of day such as 03:30", b.At)
 	}
 	if keys := strings.Fields(strings.ReplaceAll(b.Recipients, ",", " ")); len(keys) > 0 {
+		//lint:ignore SA1019 the replacement refuses the X25519 keys of existing settings
 		if _, err := age.ParseRecipients(strings.NewReader(strings.Join(keys, "\n"))); err != nil { // the value may be a private key
 			add("backup.recipients", "has something that is not a public key of age: give the age1… that age-keygen prints")
 		}

@@ -122,6 +122,7 @@ func TestChatsRestore(t *testing.T) {
 
 // newSite starts a cluster whose agents are signed in.
 func newSite(t *testing.T, store *seaweedtest.Server, count int) *site {
+	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
 	must(t, err)
 	s := &site{store: store, folder: path.Base(t.Name()), identity: filepath.Join(t.TempDir(), "backup.key")}
