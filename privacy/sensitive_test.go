@@ -137,7 +137,8 @@ func TestSecretsAreNeitherAuditedNorExported(t *testing.T) {
 		exported = append(exported, wire.Config(state.Config()))
 	}
 	removes(t, events, audited, secret)
-	for released := range strings.FieldsSeq(`secret keys client_secret token url model.url model.key push.secret smtp.dkim_key
+	for released := range strings.FieldsSeq(
+		`secret keys client_secret token url model.url model.key push.secret smtp.dkim_key
 		smtp.password imap.oauth.refresh_token connector.whatsapp.access_token`) {
 		if !slices.Contains(names, released) {
 			t.Errorf("the audit log no longer names %s", released)

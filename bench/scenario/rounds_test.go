@@ -12,7 +12,8 @@ import (
 func TestMedianKeepsTheFaultsOfAllRounds(t *testing.T) {
 	got := measure.Median([]*Report{
 		{Rate: 9, Messages: 90, Ack: measure.Quantiles{P99: 1}},
-		{Rate: 1, Messages: 10, Ack: measure.Quantiles{P99: 7}, Lost: 1, FirstFault: "gone", Freed: &measure.Quantiles{P50: 4}},
+		{Rate: 1, Messages: 10, Ack: measure.Quantiles{P99: 7},
+			Lost: 1, FirstFault: "gone", Freed: &measure.Quantiles{P50: 4}},
 		{Rate: 2, Messages: 20, Ack: measure.Quantiles{P99: 8}},
 	})
 	if got.Rate != 2 || got.Messages != 20 || got.Ack.P99 != 7 || got.Lost != 1 || got.FirstFault != "gone" || got.Freed.P50 != 4 || got.Watched != nil {

@@ -48,7 +48,10 @@ func Verify(fs vfs.FS, dir string, read func(n int64)) (*Verified, error) {
 	if read == nil {
 		read = func(int64) {}
 	}
-	v := &verifier{Manifest: m, folder: Folder{FS: fs, Dir: dir}, read: read, known: map[string]File{}, gone: map[string]bool{}, named: map[string]bool{}}
+	v := &verifier{
+		Manifest: m, folder: Folder{FS: fs, Dir: dir}, read: read,
+		known: map[string]File{}, gone: map[string]bool{}, named: map[string]bool{},
+	}
 	for _, p := range slices.Concat(m.Gone, m.Missing) {
 		v.gone[p] = true
 	}

@@ -189,7 +189,10 @@ type Record struct {
 
 // Member returns the node as a member that has been gone since the given time.
 func (k Record) Member(since time.Time) Member {
-	return Member{ID: k.ID, Name: k.Name, Link: k.Link, Zone: k.Zone, Newest: k.Newest, State: Serving, Gossip: k.Gossip, Since: since, Replaced: k.Replaced}
+	return Member{
+		ID: k.ID, Name: k.Name, Link: k.Link, Zone: k.Zone, Newest: k.Newest,
+		State: Serving, Gossip: k.Gossip, Since: since, Replaced: k.Replaced,
+	}
 }
 
 // addRecorded adds recorded nodes that gossip has not reported since this process was started.

@@ -21,7 +21,8 @@ func nodeID(n byte) id.ID { return id.ID{15: n} }
 // three returns the nodes a, b and c, of which c was lost a moment ago, and d, which is new.
 func three() member.View {
 	m := func(n byte, name string, s member.State, alive bool) member.Member {
-		return member.Member{ID: nodeID(n), Name: name, State: s, Link: name + ":7947", Client: "http://" + name, Alive: alive, Since: statusNow.Add(-90 * time.Second)}
+		return member.Member{ID: nodeID(n), Name: name, State: s, Link: name + ":7947", Client: "http://" + name,
+			Alive: alive, Since: statusNow.Add(-90 * time.Second)}
 	}
 	return member.View{Members: []member.Member{m(1, "a", member.Serving, true), m(2, "b", member.Draining, true), m(3, "c", member.Serving, false), m(4, "d", member.Serving, true)}}
 }
@@ -75,7 +76,8 @@ the cluster cannot lose a node now: d did not answer, so it is not known which s
 func TestStatusOfAHealthyCluster(t *testing.T) {
 	v := member.View{}
 	for n := byte(1); n <= 3; n++ {
-		v.Members = append(v.Members, member.Member{ID: nodeID(n), Name: string('a' - 1 + rune(n)), State: member.Serving, Alive: true, Since: statusNow})
+		v.Members = append(v.Members, member.Member{ID: nodeID(n), Name: string('a' - 1 + rune(n)),
+			State: member.Serving, Alive: true, Since: statusNow})
 	}
 	one := rebalancer.Report{Node: nodeID(1)}
 	for shard := range uint16(id.MaxShards) {
@@ -96,7 +98,8 @@ func TestStatusOfTwoNodesOutOfSight(t *testing.T) {
 	v := member.View{}
 	reports := make([]rebalancer.Report, 3)
 	for n := range byte(3) {
-		v.Members = append(v.Members, member.Member{ID: nodeID(n + 1), Name: string('a' + rune(n)), State: member.Serving, Alive: true, Since: statusNow})
+		v.Members = append(v.Members, member.Member{ID: nodeID(n + 1), Name: string('a' + rune(n)),
+			State: member.Serving, Alive: true, Since: statusNow})
 		reports[n].Node = nodeID(n + 1)
 	}
 	for shard := range uint16(id.MaxShards) { // all led by c, which reaches both

@@ -33,8 +33,8 @@ func TestWireIsGolden(t *testing.T) {
 		{"append", func(b []byte) []byte { return appendMessage(b, 7, full()) },
 			"010000001f" + "0007" + "01" + "04" + "02" + "01" + "ac02" + "ab02" + "808080808020" + "11" + "00" + "02" + "12" + "00ab02036f6e65" + "02ac0200"},
 		{"heartbeat", func(b []byte) []byte {
-			return appendMessage(b, 127, &pb.Message{Type: pb.MsgHeartbeat.Enum(), To: new(uint64(3)), From: new(uint64(1)),
-				Term: new(uint64(6)), Commit: new(uint64(9)), Context: []byte{8, 0}})
+			return appendMessage(b, 127, &pb.Message{Type: pb.MsgHeartbeat.Enum(), To: new(uint64(3)),
+				From: new(uint64(1)), Term: new(uint64(6)), Commit: new(uint64(9)), Context: []byte{8, 0}})
 		}, "010000000e" + "007f" + "07" + "02" + "03" + "01" + "06" + "00" + "00" + "09" + "00" + "020800"},
 		{"gone", func(b []byte) []byte { return appendOwn(b, 1, kindGone, 4, 2) }, "010000000b" + "0001" + "20" + "00" + "0402" + "0000000000"},
 		{"report of attachments", func(b []byte) []byte { return appendReport(b, 1, kindFiles, 4, 2, 300, nil) },
@@ -126,7 +126,8 @@ func TestFloodOfMessages(t *testing.T) {
 }
 
 func TestWireReadsWhatItWrote(t *testing.T) {
-	vote := &pb.Message{Type: pb.MsgVoteResp.Enum(), To: new(uint64(1)), From: new(uint64(2)), Term: new(uint64(9)), Reject: new(true)}
+	vote := &pb.Message{Type: pb.MsgVoteResp.Enum(), To: new(uint64(1)), From: new(uint64(2)),
+		Term: new(uint64(9)), Reject: new(true)}
 	buf := frame(nil, func(b []byte) []byte { return appendMessage(b, 3, full()) })
 	buf = frame(buf, func(b []byte) []byte { return appendMessage(b, 4, vote) })
 	es, err := unframe(buf)

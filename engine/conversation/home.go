@@ -82,7 +82,10 @@ func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // placeOf returns the part of a view that decides who sees the conversation.
 func placeOf(v *conv.View) core {
-	return core{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, owner: idOf(v.Agent), lastAgent: idOf(v.LastAgent), queueByRule: KeepsQueue(v)}
+	return core{
+		queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status,
+		owner: idOf(v.Agent), lastAgent: idOf(v.LastAgent), queueByRule: KeepsQueue(v),
+	}
 }
 
 // seen reports whether an agent sees the conversations of the queue or of the home, or those of a team of the agent who has the conversation

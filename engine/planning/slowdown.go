@@ -25,7 +25,8 @@ func (r *recorder) recordAssignment(body *conv.Event) {
 	case *conv.Event_Assigned:
 		if len(b.Assigned.R) > 0 && !r.gaveUp {
 			r.endAssignment(r.last)
-			r.assignments = append(r.assignments, assignment{agent: id.FromBytes(b.Assigned.Agent), from: r.last.UnixMilli(), begin: r.clock(r.last)})
+			r.assignments = append(r.assignments,
+				assignment{agent: id.FromBytes(b.Assigned.Agent), from: r.last.UnixMilli(), begin: r.clock(r.last)})
 		}
 	case *conv.Event_Unassigned, *conv.Event_StatusSet, *conv.Event_BotAssigned, *conv.Event_Resolved, *conv.Event_Closed:
 		r.endAssignment(r.last)

@@ -138,7 +138,8 @@ func TestTokensEnd(t *testing.T) {
 // Failed attempts from another network do not prevent an agent from signing in, and those of one agent do not delay the others
 // in the same office.
 func TestFailuresHoldUpOnlyWhereTheyAreMade(t *testing.T) {
-	a := &Auth{Now: func() time.Time { return time.Unix(1_764_000_000, 0) }, accounts: newDelays(accountTries), networks: newDelays(networkTries)}
+	a := &Auth{Now: func() time.Time { return time.Unix(1_764_000_000, 0) },
+		accounts: newDelays(accountTries), networks: newDelays(networkTries)}
 	for range 2 * accountTries {
 		a.accounts.failed(within("198.51.100.7", "ana"), a.Now())
 		a.networks.failed("198.51.100.7", a.Now())

@@ -98,7 +98,8 @@ func checkDiff[T protocol.Row | protocol.Conv](t *rapid.T) {
 		}
 		a := reflect.ValueOf(before).FieldByIndex(f.Index).Interface()
 		b := reflect.ValueOf(after).FieldByIndex(f.Index).Interface()
-		// JSON is the same for an empty list and nil, and for an invalid byte and U+FFFD. Sending it again does no harm.
+		// JSON is the same for an empty list and nil, and for an invalid byte and U+FFFD.
+		// Sending it again does no harm.
 		ambiguous := f.Name == "Messaging" || strings.Contains(reflected(t, a), "\ufffd")
 		if ambiguous && reflected(t, a) == reflected(t, b) && !reflect.DeepEqual(a, b) {
 			continue

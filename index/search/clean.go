@@ -184,8 +184,8 @@ func (s *store) await(ctx context.Context, done <-chan error) error {
 	}
 }
 
-// rewrite writes some segments anew, each by itself. It also waits for a merge that is under way, which may copy documents
-// that were deleted since.
+// rewrite writes some segments anew, each by itself. It also waits for a merge that is under way, which may copy
+// documents that were deleted since.
 func (s *store) rewrite(ctx context.Context, segments map[uint64]bool) error {
 	for wanted := range segments {
 		if err := s.merge(ctx, rewriting(wanted)); err != nil {
@@ -197,8 +197,8 @@ func (s *store) rewrite(ctx context.Context, segments map[uint64]bool) error {
 	return s.merge(ctx, &nothing)
 }
 
-// rewriting returns a plan that writes one segment anew. bleve has no call for that. Its planner first offers all segments
-// for a score. The score replaces the others with nil, which the merger ignores, and allows no further offer.
+// rewriting returns a plan that writes one segment anew. bleve has no call for that. Its planner first offers all
+// segments for a score. The score replaces the others with nil, which the merger ignores, and allows no further offer.
 func rewriting(wanted uint64) *mergeplan.MergePlanOptions {
 	plan := mergeplan.SingleSegmentMergePlanOptions
 	plan.SegmentsPerMergeTask = math.MaxInt

@@ -278,7 +278,10 @@ func (x *Index) advance(p pending, fed []journal.Event, config *centre.Config, k
 	details.addDetails(d)
 	d.messages = nil
 	// A message may have been deleted since its terms were added. The log shows that when a hit is checked (dialogue.lostText).
-	p.recent = &recent{id: p.id, shard: p.shard, seq: uint32(d.view.Seq), scope: scope(d.view), language: speaks, said: said + termList(messages.byName()), details: termList(details.byName())}
+	p.recent = &recent{
+		id: p.id, shard: p.shard, seq: uint32(d.view.Seq), scope: scope(d.view), language: speaks,
+		said: said + termList(messages.byName()), details: termList(details.byName()),
+	}
 	if d.findable() {
 		p.recent.started, p.recent.active = d.view.StartedAt, d.active()
 	}

@@ -20,8 +20,8 @@ import (
 
 // segmentPlugin is zap, the file format of bleve, with a faster way to make a segment of documents. zap's own writer counts
 // frequencies and positions, which this index does not store, in a map for each field of each document. zap reads and merges the result.
-// The format is described in the file zap.md of that module. Existing indexes have its version 16. Version 17 adds nested
-// documents, which this index does not have, and would make every node rebuild its index.
+// The format is described in the file zap.md of that module. Existing indexes have its version 16. Version 17 adds
+// nested documents, which this index does not have, and would make every node rebuild its index.
 type segmentPlugin struct{ *zap.ZapPlugin }
 
 func init() { scorch.RegisterSegmentPlugin(segmentPlugin{&zap.ZapPlugin{}}, true) }
@@ -54,7 +54,8 @@ func (segmentPlugin) NewUsing(docs []index.Document, config map[string]any) (seg
 		}
 	}
 	fieldsAt := w.fields(names, sections)
-	s, err := zap.InitSegmentBase(w.Bytes(), crc32.ChecksumIEEE(w.Bytes()), chunkDocuments, uint64(len(docs)), storedAt, fieldsAt, config)
+	s, err := zap.InitSegmentBase(w.Bytes(), crc32.ChecksumIEEE(w.Bytes()), chunkDocuments,
+		uint64(len(docs)), storedAt, fieldsAt, config)
 	return s, w.offset(), err
 }
 

@@ -113,7 +113,8 @@ func (f *watchedField) AnalyzedTokenFrequencies() index.TokenFrequencies {
 	return nil
 }
 
-// segmentPlugin inherits zap's methods. If bleve calls one of those instead, the results are the same, but writing is slower.
+// segmentPlugin inherits zap's methods. If bleve calls one of those instead, the results are the same,
+// but writing is slower.
 func TestBleveWritesWithThePlugin(t *testing.T) {
 	watched := &watchedField{Field: field("watched", nil)}
 	doc := document.NewDocument("one")

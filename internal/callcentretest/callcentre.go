@@ -112,7 +112,8 @@ func (m *model) planCalls(midnight float64, r *rand.Rand) {
 	for h, rate := range m.PerHour {
 		from := midnight + float64(m.Opens+h)*hour
 		for at := from + r.ExpFloat64()*hour/rate; at < from+hour; at += r.ExpFloat64() * hour / rate {
-			c := &call{Agent: -1, Arrived: int64(at), talk: m.Talk.draw(r), afterCall: m.AfterCall.draw(r), ring: m.Ring.draw(r)}
+			c := &call{Agent: -1, Arrived: int64(at),
+				talk: m.Talk.draw(r), afterCall: m.AfterCall.draw(r), ring: m.Ring.draw(r)}
 			for x := r.Float64(); x > m.Queues[c.Queue].Share && c.Queue < len(m.Queues)-1; c.Queue++ {
 				x -= m.Queues[c.Queue].Share
 			}

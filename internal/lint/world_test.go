@@ -16,9 +16,10 @@ var world = map[string][]string{
 	"path/filepath": {"EvalSymlinks", "Glob", "Walk", "WalkDir"},
 	"crypto/rand":   {"*"},
 	"math/rand":     {"*", "!New", "!NewSource", "!NewZipf", "!Rand", "!Source", "!Source64", "!Zipf"},
-	"math/rand/v2":  {"*", "!New", "!NewPCG", "!NewChaCha8", "!NewZipf", "!Rand", "!Source", "!PCG", "!ChaCha8", "!Zipf"},
-	"uuid":          {"New", "NewV4", "NewV7"},
-	"io/ioutil":     {"*"},
+	"math/rand/v2": {"*", "!New", "!NewPCG", "!NewChaCha8", "!NewZipf",
+		"!Rand", "!Source", "!PCG", "!ChaCha8", "!Zipf"},
+	"uuid":      {"New", "NewV4", "NewV7"},
+	"io/ioutil": {"*"},
 }
 
 // providers are the files that may use them, each with its reason. A name that ends in / is a folder. Simulations contain only

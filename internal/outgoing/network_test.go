@@ -145,7 +145,8 @@ func TestRequestsGoThroughTheProxy(t *testing.T) {
 func TestPrivateAddressesAreRefusedBehindAProxy(t *testing.T) {
 	proxy := outgoingtest.StartProxy(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { t.Errorf("the proxy was asked for %s", r.Host) }))
 	_, port, _ := net.SplitHostPort(strings.TrimPrefix(proxy.URL, "http://"))
-	c := outgoing.New(outgoing.Options{Proxy: newProxy(t, proxy.URL, ""), Allow: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")}})
+	c := outgoing.New(outgoing.Options{Proxy: newProxy(t, proxy.URL, ""),
+		Allow: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")}})
 	for _, host := range []string{"127.0.0.1", "localhost", "127.1", "2130706433", "0X7F000001", "0177.0.0.1", "127.0.0.1.", "１２７.0.0.1"} { // all are the proxy itself
 		if _, err := c.Post(t.Context(), outgoing.Signed{URL: "http://" + host + ":" + port}); !errors.As(err, new(*outgoing.RefusedError)) {
 			t.Errorf("%s: %v", host, err)

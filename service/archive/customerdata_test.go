@@ -30,8 +30,10 @@ func TestAnExportHasWhatIsStoredAboutACustomer(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		customer, agent, supervisor, admin := r.Visitor(1), r.As(service.Agent), r.As(service.Supervisor), r.As(service.Administrator)
 		version := func() protocol.Expected { return protocol.Expected{Expect: r.Node.Config().Version} }
-		Do[protocol.VersionOK](admin, "put_label", protocol.PutLabel{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP", Expected: version()})
-		Do[protocol.VersionOK](admin, "put_attribute", protocol.PutAttribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan", Type: "text", Subject: "contact", Expected: version()})
+		Do[protocol.VersionOK](admin, "put_label",
+			protocol.PutLabel{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP", Expected: version()})
+		Do[protocol.VersionOK](admin, "put_attribute", protocol.PutAttribute{ID: id.Format(id.Attribute, id.ID{1: 1}),
+			Key: "plan", Name: "Plan", Type: "text", Subject: "contact", Expected: version()})
 		r.Node.Connect(gatewaytest.Ana)
 		Do[protocol.StartOK](r.Visitor(2), "start", protocol.Start{Text: "Somebody else"})
 		conv := Do[protocol.StartOK](customer, "start", protocol.Start{Text: "<script>alert(1)</script>", Name: "Anna", Email: "anna@example.org", Language: "de-AT"}).Conv

@@ -19,7 +19,8 @@ import (
 func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		boss := r.As(service.Supervisor)
-		Do[protocol.OfArticle](boss, "put_article", protocol.PutArticle{Title: "Returning an item", Text: "Send it back."})
+		Do[protocol.OfArticle](boss, "put_article",
+			protocol.PutArticle{Title: "Returning an item", Text: "Send it back."})
 		asks := func(customer byte) string {
 			return Do[protocol.SuggestOK](r.Visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"}).Arrival
 		}
@@ -67,9 +68,11 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 func TestAnArrivalEndsWithItsKey(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		admin := r.As(service.Administrator)
-		Do[protocol.OfArticle](admin, "put_article", protocol.PutArticle{Title: "Returning an item", Text: "Send it back."})
+		Do[protocol.OfArticle](admin, "put_article",
+			protocol.PutArticle{Title: "Returning an item", Text: "Send it back."})
 		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{
-			ID: id.Format(id.Inbox, gatewaytest.Inbox), Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: new(true)})
+			ID: id.Format(id.Inbox, gatewaytest.Inbox), Name: "Shop", Style: "messaging",
+			Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: new(true)})
 		asks := func(customer byte) string {
 			r.Pass(time.Second)
 			return Do[protocol.SuggestOK](r.Visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"}).Arrival
@@ -102,7 +105,8 @@ func TestPutArticleExpectsAVersion(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		boss := r.As(service.Supervisor)
 		put := func(article, expect, text string) Answer {
-			return boss.Call("put_article", protocol.PutArticle{ID: article, Expect: expect, Title: "Invoices", Text: text})
+			return boss.Call("put_article",
+				protocol.PutArticle{ID: article, Expect: expect, Title: "Invoices", Text: text})
 		}
 		Must[protocol.OfArticle](t, put("", "", "Another one"))
 		article := Must[protocol.OfArticle](t, put("", "", "14 days")).Article

@@ -154,7 +154,10 @@ func findAnswers(ctx context.Context, x *service.Exec, b *protocol.FindAnswers) 
 
 func cannedOf(x *service.Exec, f *ans.Found) protocol.Canned {
 	a, c, me := f.Answer, x.Backend.Config(), x.Caller.ID
-	out := protocol.Canned{Answer: id.Format(id.Answers, id.FromBytes(a.Id)), Short: a.Short, Text: a.Text, Actions: wire.Actions(a.Actions), Uses: f.Uses, Cursor: cursorOf(f.Place)}
+	out := protocol.Canned{
+		Answer: id.Format(id.Answers, id.FromBytes(a.Id)), Short: a.Short, Text: a.Text,
+		Actions: wire.Actions(a.Actions), Uses: f.Uses, Cursor: cursorOf(f.Place),
+	}
 	queue := id.FromBytes(a.Queue)
 	switch {
 	case answers.Home(id.FromBytes(a.Id), me) != answers.Shared:

@@ -76,7 +76,8 @@ func TestCannedResponses(t *testing.T) {
 		if got := shorts(r, service.Administrator, protocol.FindAnswers{}); got != "hi*" || now == hi {
 			t.Errorf("after it went from own to everyone: %s", got)
 		}
-		in := protocol.ImportAnswers{Scope: "everyone", Answers: []protocol.CannedText{{Short: "hi", Text: "Good day"}, {Short: "bye", Text: "Good bye"}}}
+		in := protocol.ImportAnswers{Scope: "everyone",
+			Answers: []protocol.CannedText{{Short: "hi", Text: "Good day"}, {Short: "bye", Text: "Good bye"}}}
 		if got := Do[protocol.ImportedOK](boss, "import_answers", in); got != (protocol.ImportedOK{Added: 1, Changed: 1}) {
 			t.Errorf("imported %+v", got)
 		}

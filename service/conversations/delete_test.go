@@ -116,7 +116,8 @@ func TestDeletedConversationsOfOtherQueuesStayHidden(t *testing.T) {
 			t.Errorf("a report names %+v", report.Conversations)
 		}
 
-		sofia := protocol.PutAgent{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia", Role: "supervisor", Access: new("own_queues")}
+		sofia := protocol.PutAgent{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia",
+			Role: "supervisor", Access: new("own_queues")}
 		sofia.Expect = r.Node.Config().Version
 		Do[protocol.VersionOK](r.As(service.Administrator), "put_agent", sofia)
 		r.Node.Connect(gatewaytest.Sofia)

@@ -41,7 +41,8 @@ func TestSearchFindsWhatWasWritten(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		agent := r.As(service.Agent)
 		label := id.Format(id.Label, id.ID{15: 1})
-		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{ID: label, Name: "New customer"})
+		Do[protocol.VersionOK](r.As(service.Administrator), "put_label",
+			protocol.PutLabel{ID: label, Name: "New customer"})
 		anna := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Where is my refund for order ZX-4711?", Name: "Anna Müller", Email: "anna@shop.example", Language: "en"}).Conv
 		ken := Do[protocol.StartOK](r.Visitor(2), "start", protocol.Start{Text: "退款什么时候到账", Name: "Ken", Language: "zh"}).Conv
 		note := Do[protocol.SendOK](agent, "note", protocol.Send{Conv: anna, Text: "She has been refunded twice already"})

@@ -43,8 +43,10 @@ func TestAuditSaysWhoChangedWhat(t *testing.T) {
 		begin = time.Now().UnixMilli()
 		queue := id.Format(id.Queue, gatewaytest.Queue)
 		change("put_pool", protocol.PutPool{ID: id.Format(id.Pool, gatewaytest.Pool), Name: "Everybody"})
-		change("put_mail", protocol.PutMail{Inbox: id.Format(id.Inbox, gatewaytest.Inbox), SMTP: &protocol.SMTP{Host: "mail.example", User: "shop", Password: "canary 1", From: "help@shop.example"}})
-		change("put_mail", protocol.PutMail{Inbox: id.Format(id.Inbox, gatewaytest.Inbox), SMTP: &protocol.SMTP{Host: "mail.example", User: "shop", Password: "canary 2", From: "shop@shop.example"}})
+		change("put_mail", protocol.PutMail{Inbox: id.Format(id.Inbox, gatewaytest.Inbox),
+			SMTP: &protocol.SMTP{Host: "mail.example", User: "shop", Password: "canary 1", From: "help@shop.example"}})
+		change("put_mail", protocol.PutMail{Inbox: id.Format(id.Inbox, gatewaytest.Inbox),
+			SMTP: &protocol.SMTP{Host: "mail.example", User: "shop", Password: "canary 2", From: "shop@shop.example"}})
 		change("put_member", protocol.PutMember{Queue: queue, Agent: id.Format(id.Agent, gatewaytest.Ana), Gone: true})
 		change("shut_queue", protocol.ShutQueue{Queue: queue, State: "open"})
 		all, page := audit(protocol.Audit{})
@@ -203,7 +205,8 @@ func TestAuditHasArticlesAndWhatIsShared(t *testing.T) {
 			}
 			return a
 		}
-		article := Must[protocol.OfArticle](t, do("put_article", protocol.PutArticle{Title: "Returns", Text: "Send it back."}))
+		article := Must[protocol.OfArticle](t, do("put_article",
+			protocol.PutArticle{Title: "Returns", Text: "Send it back."}))
 		do("put_article", protocol.PutArticle{ID: article.Article, Title: "Refunds", Text: "Send it back."})
 		do("delete_article", article)
 		view := Must[protocol.OfView](t, do("put_view", protocol.PutView{Name: "Mine", Query: "status=open"}))

@@ -178,7 +178,8 @@ func TestWhatIfKnowsTheAttributesOfCustomers(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
 		since, admin := time.Now().UnixMilli(), h.Agent(3)
 		Do[protocol.VersionOK](admin, "put_attribute", protocol.PutAttribute{
-			ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "tier", Name: "Tier", Type: "text", Subject: "contact", Website: true})
+			ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "tier", Name: "Tier",
+			Type: "text", Subject: "contact", Website: true})
 		customers := rushInSales(h, 1, 2)
 		Do[protocol.Empty](customers[2], "set_attributes", map[string]any{"values": map[string]any{"tier": "gold"}})
 		closing := protocol.Rule{Name: "Close", On: "started", All: []protocol.Condition{{Field: "attribute.tier", Op: "is", Value: "gold"}},

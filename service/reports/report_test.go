@@ -91,7 +91,8 @@ func TestReportCountsWhatOneSees(t *testing.T) {
 				t.Errorf("%q: %+v", key, got)
 			}
 		}
-		sofia := protocol.PutAgent{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia", Role: "supervisor", Access: new("own_queues")}
+		sofia := protocol.PutAgent{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia",
+			Role: "supervisor", Access: new("own_queues")}
 		sofia.Expect = r.Node.Config().Version
 		Do[protocol.VersionOK](r.As(service.Administrator), "put_agent", sofia)
 		if n := volume(); n != 0 {
@@ -104,7 +105,8 @@ func TestReportCountsWhatOneSees(t *testing.T) {
 func TestReportCountsSolvedQuestions(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		boss := r.As(service.Supervisor)
-		article := Do[protocol.OfArticle](boss, "put_article", protocol.PutArticle{Title: "Returns", Text: "Send it back."})
+		article := Do[protocol.OfArticle](boss, "put_article",
+			protocol.PutArticle{Title: "Returns", Text: "Send it back."})
 		Do[protocol.Empty](r.Visitor(1), "solved", article)
 		Do[protocol.Empty](r.Visitor(2), "solved", article)
 		Do[protocol.StartOK](r.Visitor(3), "start", protocol.Start{Text: "Hello"})

@@ -63,7 +63,10 @@ func (svc *Service) whatIf(ctx context.Context, x *service.Exec, b *protocol.Wha
 	case len(b.Queues) > maxReplayedQueues:
 		return nil, service.Invalid("queues").With("most", maxReplayedQueues).Say("A replay takes at most %d queues. Leave out queues to replay all.", maxReplayedQueues)
 	}
-	r := &replay{Exec: x, table: svc.DraftTable, only: map[id.ID]bool{}, Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC}
+	r := &replay{
+		Exec: x, table: svc.DraftTable, only: map[id.ID]bool{},
+		Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC,
+	}
 	r.Slowdown = b.Slowdown
 	for _, name := range b.Queues {
 		queue, _ := id.Parse(id.Queue, name) // the scope has checked it

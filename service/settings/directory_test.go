@@ -39,7 +39,8 @@ func TestAgentsAreFoundPageByPage(t *testing.T) {
 		admin, marta := h.Agent(3), h.Agent(0)
 		queue := Do[protocol.ConfigOK](admin, "config", protocol.Empty{}).Queues[0].ID
 		ids := hire(h, 7, queue)
-		Do[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{ID: ids[6], Name: "Temp Żółć", Login: "temp6", Role: "agent", Deactivated: true})
+		Do[protocol.VersionOK](admin, "put_agent",
+			protocol.PutAgent{ID: ids[6], Name: "Temp Żółć", Login: "temp6", Role: "agent", Deactivated: true})
 		for want, q := range map[string]protocol.Agents{
 			"[Temp 000 Temp 001] true":           {Text: " TEM", Limit: 2},
 			"[Temp 004 Temp 005] false":          {Text: "temp", Limit: 2, After: ids[3]},
@@ -68,7 +69,8 @@ func TestAPageOfAgentsIsFiltered(t *testing.T) {
 		admin := h.Agent(3)
 		queue := Do[protocol.ConfigOK](admin, "config", protocol.Empty{}).Queues[0].ID
 		ids := hire(h, 4, queue)
-		role := Do[protocol.VersionOK](admin, "put_role", protocol.PutRole{Name: "Trainee", Base: "agent", Scope: "own"}).ID
+		role := Do[protocol.VersionOK](admin, "put_role",
+			protocol.PutRole{Name: "Trainee", Base: "agent", Scope: "own"}).ID
 		var team protocol.PutTeam
 		h.NoError(json.Unmarshal(fmt.Appendf(nil, `{"name":"North","members":[%q,%q]}`, ids[0], ids[1]), &team))
 		north := Do[protocol.VersionOK](admin, "put_team", team).ID
@@ -107,7 +109,8 @@ func TestConfigReturnsSomeAgentsAndTheChanges(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
 		admin := h.Agent(3)
 		first := Do[protocol.ConfigOK](admin, "config", protocol.Empty{})
-		queue := Do[protocol.VersionOK](admin, "put_queue", protocol.PutQueue{Name: "Seasonal", Pool: first.Pools[0].ID}).ID
+		queue := Do[protocol.VersionOK](admin, "put_queue",
+			protocol.PutQueue{Name: "Seasonal", Pool: first.Pools[0].ID}).ID
 		ids := hire(h, 4, queue)
 		read := func(b protocol.ReadConfig) (ok protocol.ConfigOK, agents []string) {
 			ok = Do[protocol.ConfigOK](admin, "config", b)

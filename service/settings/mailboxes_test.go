@@ -21,7 +21,8 @@ func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {
 		mailboxes := func(as *Client) []protocol.Mailbox {
 			return Do[protocol.MailboxesOK](as, "mailboxes", protocol.Empty{}).Mailboxes
 		}
-		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{Inbox: inbox, IMAP: &protocol.IMAP{Host: "mail.example", User: "help", Password: "x"}})
+		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{Inbox: inbox,
+			IMAP: &protocol.IMAP{Host: "mail.example", User: "help", Password: "x"}})
 		if all := mailboxes(admin); len(all) != 1 || all[0].FailingSince != 0 {
 			t.Errorf("a mailbox that was never read: %+v", all)
 		}

@@ -186,7 +186,8 @@ func (h *Host) Propose(p journal.Proposal) error {
 	}
 	l.batches++
 	l.bytes += len(payload)
-	h.mu.items = append(h.mu.items, &item{Shard: b.Shard, Entry: journal.LogEntry{Payload: payload}, Batch: b, done: p.Done})
+	h.mu.items = append(h.mu.items,
+		&item{Shard: b.Shard, Entry: journal.LogEntry{Payload: payload}, Batch: b, done: p.Done})
 	h.signal()
 	return nil
 }

@@ -44,13 +44,18 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 
 // An inbox has its own limits for new conversations, and says so to whoever reaches one.
 func TestF31AnInboxLimitsNewConversations(t *testing.T) {
-	for setting, limits := range map[string]protocol.InboxConfig{"address_starts": {AddressStarts: new(int32(2))}, "inbox_starts": {InboxStarts: new(int32(2))}, "visitor_starts": {VisitorStarts: new(int32(4))}} {
+	for setting, limits := range map[string]protocol.InboxConfig{
+		"address_starts": {AddressStarts: new(int32(2))},
+		"inbox_starts":   {InboxStarts: new(int32(2))},
+		"visitor_starts": {VisitorStarts: new(int32(4))},
+	} {
 		t.Run(setting, func(t *testing.T) {
 			nodetest.Bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				limits.ID, limits.Name, limits.Style, limits.Queue, limits.Anonymous = inbox, "Shop", "messaging", id.Format(id.Queue, gatewaytest.Queue), true
 				version := must[protocol.ConfigOK](t, r.call(r.as(service.Administrator), "config", protocol.Empty{})).Version
-				must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_inbox", protocol.PutInbox{InboxConfig: limits, Expect: version}))
+				must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_inbox",
+					protocol.PutInbox{InboxConfig: limits, Expect: version}))
 				for n := range 3 {
 					who := visitor(byte(n + 1))
 					if setting == "visitor_starts" {

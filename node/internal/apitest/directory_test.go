@@ -99,7 +99,8 @@ func TestShortConfigSendsOnlyTheChangedParts(t *testing.T) {
 		if parts, _ := changes(); len(parts) != 1+16 || parts[0] != "centre" {
 			t.Errorf("after the list of agents became long: %v", parts)
 		}
-		done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{ID: ids[7], Name: "Renamed", Login: "temp7", Role: "agent"})
+		done[protocol.VersionOK](admin, "put_agent",
+			protocol.PutAgent{ID: ids[7], Name: "Renamed", Login: "temp7", Role: "agent"})
 		if parts, values := changes(); fmt.Sprint(parts) != "[agents"+ids[7][len(ids[7])-1:]+"]" || !strings.Contains(values, "Renamed") {
 			t.Errorf("after an agent was renamed: %v %s", parts, values)
 		}
@@ -150,7 +151,8 @@ func TestWatchersOfTheShortFormGetOnlyChanges(t *testing.T) {
 		done[protocol.Empty](menu, "watch", protocol.Watch{View: "agents", Agents: ids[1:]})
 		h.pass(5 * time.Second)
 		for _, i := range []int{0, 2} {
-			done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{ID: ids[i], Name: "Left", Login: fmt.Sprint("temp", i), Role: "agent", Deactivated: true})
+			done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{ID: ids[i], Name: "Left",
+				Login: fmt.Sprint("temp", i), Role: "agent", Deactivated: true})
 		}
 		h.changeQueue("Sales", func(q *protocol.Queue) { q.Name = "Orders" })
 		h.pass(5 * time.Second)

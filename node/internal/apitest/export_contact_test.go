@@ -53,7 +53,8 @@ func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
 			t.Errorf("%d conversations, %d erased, %d left out", len(d.Conversations), d.Erased, d.LeftOut)
 		}
 
-		sofia := protocol.PutAgent{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia", Role: "supervisor", Access: new("own_queues")}
+		sofia := protocol.PutAgent{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia",
+			Role: "supervisor", Access: new("own_queues")}
 		sofia.Expect = r.Node.Config().Version
 		must[protocol.VersionOK](t, r.call(admin, "put_agent", sofia))
 		if a := r.call(supervisor, "export_contact", export); a.code() != protocol.NotFound {

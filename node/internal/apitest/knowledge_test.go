@@ -20,8 +20,11 @@ func TestArticlesAnswerFirst(t *testing.T) {
 		r := newRig(t)
 		boss, inbox := r.as(service.Supervisor), id.Format(id.Inbox, gatewaytest.Inbox)
 		returns := must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{
-			Title: "Returning an *item*", Text: "Send it back within **30 days**.\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))", Language: "en", Inbox: inbox}))
-		must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Title: "Invoices", Text: "You have 14 days."}))
+			Title:    "Returning an *item*",
+			Text:     "Send it back within **30 days**.\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))",
+			Language: "en", Inbox: inbox}))
+		must[protocol.OfArticle](t, r.call(boss, "put_article",
+			protocol.PutArticle{Title: "Invoices", Text: "You have 14 days."}))
 		ok := must[protocol.SuggestOK](t, r.call(visitor(1), "suggest", protocol.Suggest{Text: "Can I return my jacket?", Language: "en"}))
 		if len(ok.Articles) != 1 || ok.Articles[0].ID != returns.Article || !strings.HasPrefix(ok.Articles[0].Text, "Send it back") {
 			t.Fatalf("%+v", ok)

@@ -237,7 +237,8 @@ func bodyOf(cmd, conv, contact string) any {
 	case "put_pool":
 		return protocol.PutPool{ID: id.Format(id.Pool, gatewaytest.Pool), Name: "All", Expect: 1}
 	case "put_queue":
-		return protocol.PutQueue{ID: id.Format(id.Queue, gatewaytest.Queue), Name: "Support", Pool: id.Format(id.Pool, gatewaytest.Pool), Expect: 1}
+		return protocol.PutQueue{ID: id.Format(id.Queue, gatewaytest.Queue), Name: "Support",
+			Pool: id.Format(id.Pool, gatewaytest.Pool), Expect: 1}
 	case "make_display":
 		return protocol.Team{Name: "Team", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}}
 	case "end_display":
@@ -247,7 +248,8 @@ func bodyOf(cmd, conv, contact string) any {
 	case "shut_queue":
 		return protocol.ShutQueue{Queue: id.Format(id.Queue, gatewaytest.Queue), State: "hours"}
 	case "put_inbox":
-		return protocol.PutInbox{ID: inbox, Name: "Shop", Style: "live", Queue: id.Format(id.Queue, gatewaytest.Queue), Expect: 1}
+		return protocol.PutInbox{ID: inbox, Name: "Shop", Style: "live",
+			Queue: id.Format(id.Queue, gatewaytest.Queue), Expect: 1}
 	case "put_agent":
 		return protocol.PutAgent{ID: ana, Name: "Ana", Login: "ana", Role: "agent", Expect: 1}
 	case "answers":
@@ -255,7 +257,8 @@ func bodyOf(cmd, conv, contact string) any {
 	case "put_answer":
 		return protocol.PutAnswer{Short: "hello", Text: "Hello", Scope: "own"}
 	case "import_answers":
-		return protocol.ImportAnswers{Answers: []protocol.CannedText{{Short: "hello", Text: "Hello there"}}, Scope: "own"}
+		return protocol.ImportAnswers{Answers: []protocol.CannedText{{Short: "hello", Text: "Hello there"}},
+			Scope: "own"}
 	case "delete_answer":
 		return protocol.OfAnswer{Answer: id.Format(id.Answers, id.ID{1: 1})}
 	case "put_view":
@@ -297,7 +300,8 @@ func bodyOf(cmd, conv, contact string) any {
 	case "put_label":
 		return protocol.PutLabel{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP", Expect: 1}
 	case "put_attribute":
-		return protocol.PutAttribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan", Type: "text", Subject: "contact", Expect: 1}
+		return protocol.PutAttribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan",
+			Type: "text", Subject: "contact", Expect: 1}
 	case "put_identity_key":
 		return protocol.PutIdentityKey{Inbox: inbox, Secret: strings.Repeat("s", 32), Expect: 1}
 	case "put_mail":

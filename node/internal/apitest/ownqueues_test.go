@@ -32,7 +32,8 @@ func foreignObjects(p *reader, admin string) map[string][]string {
 	must[protocol.Empty](h.t, call("erase", protocol.Erase{Conv: erased.conv}))
 	must[protocol.LinkOK](h.t, call("make_display", protocol.Team{Name: "Secret display", Queues: []string{queue}}))
 	ban := must[protocol.BanOK](h.t, call("ban", protocol.PutBan{Contact: banned.contact, Reason: "Secret reason"})).Ban
-	article := must[protocol.OfArticle](h.t, call("put_article", protocol.PutArticle{Title: "Returns", Text: "Free", Inbox: inbox})).Article
+	article := must[protocol.OfArticle](h.t, call("put_article",
+		protocol.PutArticle{Title: "Returns", Text: "Free", Inbox: inbox})).Article
 	response := must[protocol.OfAnswer](h.t, call("put_answer", protocol.PutAnswer{
 		Short: "hello", Text: "Secret response", Scope: "queue", Queue: queue})).Answer
 	display := must[protocol.DisplaysOK](h.t, call("displays", protocol.Empty{})).Displays[0].ID

@@ -522,7 +522,8 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 		a.ask("label", protocol.Relabel{Conv: c.conv, Add: []string{w.label()}, Remove: []string{w.label()}})
 	},
 	"attributes": func(w *walk, c, a *walker) {
-		a.ask("set_attributes", protocol.SetAttributes{Conv: c.conv, Values: protocol.Values{fmt.Sprint("zq7private_", 2*w.IntN(2)): private + "value"}})
+		a.ask("set_attributes", protocol.SetAttributes{Conv: c.conv,
+			Values: protocol.Values{fmt.Sprint("zq7private_", 2*w.IntN(2)): private + "value"}})
 	},
 	"status": func(w *walk, c, a *walker) {
 		s := []string{"pending", "on_hold", "snoozed", "open", "resolved"}[w.IntN(5)]

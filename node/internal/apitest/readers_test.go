@@ -114,7 +114,8 @@ func TestAnInvitedAgentReadsNotesAfterAccepting(t *testing.T) {
 		if got := reads(); !slices.Equal(got, []string{"Hello", "Can you help?"}) {
 			t.Errorf("before accepting: %q", got)
 		}
-		if a := h.rest("original_mail", protocol.OriginalMail{Conv: conv, Seq: 2}, "", guest.bearer); a.code() != protocol.Forbidden {
+		if a := h.rest("original_mail", protocol.OriginalMail{Conv: conv, Seq: 2},
+			"", guest.bearer); a.code() != protocol.Forbidden {
 			t.Errorf("an original before accepting: %s", a.body)
 		}
 		offer := done[protocol.RowOK](guest.page, "view", protocol.OfConv{Conv: conv}).Row.Invited[0].Offer

@@ -146,7 +146,8 @@ func (p *roleHolder) plantDetails() {
 	done[protocol.Empty](p.page, "pick", protocol.OfConv{Conv: p.conv})
 	done[protocol.Empty](customer, "visit", protocol.Visit{Conv: p.conv, Page: "https://shop.example/zebra/2", Title: "Account of zebra"})
 	must[protocol.Empty](p.t, p.as(p.admin, "edit_contact", protocol.EditContact{Contact: p.contact, Email: "zebra@new.example"}))
-	must[protocol.Empty](p.t, p.as(p.admin, "set_attributes", protocol.SetAttributes{Contact: p.contact, Values: protocol.Values{"mobile": "zebra"}}))
+	must[protocol.Empty](p.t, p.as(p.admin, "set_attributes",
+		protocol.SetAttributes{Contact: p.contact, Values: protocol.Values{"mobile": "zebra"}}))
 	v, copies := p.view(), []string{"zebra@copy.example"}
 	mail := &conv.Post{Text: "Hello", Via: "email", Quoted: "zebra@quote.example wrote", People: &conv.MailPeople{Cc: copies, Copies: copies, ReplyTo: "zebra@reply.example"}}
 	p.node.Do(event.Customer(id.FromBytes(v.Contact)), convRef(id.FromBytes(v.Id)), &conv.Command{Body: &conv.Command_Post{Post: mail}})

@@ -73,7 +73,8 @@ func TestAWallIsCheckedAndEndsWithTheRole(t *testing.T) {
 			}
 		}
 		watchWall(wall, protocol.WallQuery{})
-		done[protocol.VersionOK](h.agent(3), "put_agent", protocol.PutAgent{ID: hello.Self.ID, Name: "Ines", Login: "ines", Role: "agent"})
+		done[protocol.VersionOK](h.agent(3), "put_agent",
+			protocol.PutAgent{ID: hello.Self.ID, Name: "Ines", Login: "ines", Role: "agent"})
 		h.pass(5 * time.Second)
 		before := len(pushesOf[protocol.AgentsPush](wall, "agents"))
 		h.hire(1, hello.Centre.Queues[0].ID)

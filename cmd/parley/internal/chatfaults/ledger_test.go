@@ -155,7 +155,8 @@ func (l *ledger) command(ctx context.Context, r *record, cmd string, body, ok an
 func (l *ledger) post(ctx context.Context, r *record, path, contentType string, body []byte, ok any) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	header := http.Header{"Authorization": {r.visitor}, "Content-Type": {contentType}, "Idempotency-Key": {uuid.NewV7().String()}}
+	header := http.Header{"Authorization": {r.visitor}, "Content-Type": {contentType},
+		"Idempotency-Key": {uuid.NewV7().String()}}
 	for ; ; wait(50 * time.Millisecond) {
 		answer, err := request(ctx, http.MethodPost, l.urls[rand.IntN(len(l.urls))]+"/api/v1/"+path, header, body)
 		if err == nil && ok != nil {

@@ -90,7 +90,8 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 		muted.Kind, muted.Origin = "ticket", "entered"
 
 		set := map[string]bool{}
-		for other := range strings.FieldsSeq(`ArchivedConversation.Number ArchivedConversation.Revision ArchivedConversation.More ArchivedEvent.N
+		for other := range strings.FieldsSeq(
+			`ArchivedConversation.Number ArchivedConversation.Revision ArchivedConversation.More ArchivedEvent.N
 			ArchivedConversation.MergedInto ArchivedConversation.Merged ArchivedEvent.MergedFrom
 			ArchivedEvent.Files ArchivedEvent.Additions ArchivedCustomer.Entered`) { // the centre gives the number, the import sets the next three, and the others have tests of their own
 			set[other] = true
