@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -89,12 +90,8 @@ type Session struct {
 // Open connects to the first gateway and signs in. The answer to hello is decoded into ok unless nil. A session ends with
 // Close, with the context, or when the server refuses it permanently. While the server is busy, Open waits as told, for up to a minute.
 func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
-	if o.Answer == 0 {
-		o.Answer = 15 * time.Second
-	}
-	if o.Silence == 0 {
-		o.Silence = 30 * time.Second
-	}
+	o.Answer = cmp.Or(o.Answer, 15*time.Second)
+	o.Silence = cmp.Or(o.Silence, 30*time.Second)
 	if o.Noted == nil {
 		o.Noted = func(Note) {}
 	}

@@ -189,8 +189,7 @@ func (c *client) call(cmd string, body any) *client {
 	key := protocol.FormatKey(id.V7(time.Now(), [10]byte{}))
 	text, _ := json.Marshal(body)
 	err := c.ws.WriteMessage(websocket.TextMessage, fmt.Appendf(nil, `{"id":%d,"cmd":%q,"key":%q,"body":%s}`, c.calls, cmd, key, text))
-	time.Sleep(10 * time.Millisecond)
-	synctest.Wait()
+	synctest.Sleep(10 * time.Millisecond)
 	if err != nil || !strings.Contains(c.received(), `"ok":`) {
 		c.t.Fatalf("%s: %v; received %s", cmd, err, c.received())
 	}

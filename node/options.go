@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"io"
 	"log/slog"
 	"net"
@@ -68,9 +69,7 @@ type Options struct {
 }
 
 func (o *Options) ensureDefaults() {
-	if o.NewestVersion == 0 {
-		o.NewestVersion = entity.Version
-	}
+	o.NewestVersion = cmp.Or(o.NewestVersion, entity.Version)
 	if o.Types == nil {
 		o.Types = entities.Types()
 	}

@@ -157,8 +157,7 @@ func TestResidentEntityStaysInMemory(t *testing.T) {
 	bubble(t, func(o *actornode.Options) { o.Idle = time.Second }, func(r *rig) {
 		r.reply(fakeRef(1), "add resident")
 		r.reply(fakeRef(2), "add other")
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		synctest.Sleep(time.Minute)
 		want(t, "entities in memory", r.metric("parley_entities"), 1)
 		r.reply(fakeRef(1), "add more")
 		want(t, "view", r.view(fakeRef(1)), "resident|more")

@@ -91,8 +91,7 @@ func TestTopShowsHowLongTheFirstCallInAMailboxHasWaited(t *testing.T) {
 		release := r.node.Hold(id.ShardOf(target.Kind, target.ID, id.DefaultShards))
 		defer release()
 		r.send(target, id.ID{}, "add text")
-		time.Sleep(2 * time.Second)
-		synctest.Wait()
+		synctest.Sleep(2 * time.Second)
 		delayed := r.node.Top(r.t.Context(), 10).Delayed
 		if len(delayed) != 1 || delayed[0].Wait < 2*time.Second {
 			t.Errorf("got %+v", delayed)

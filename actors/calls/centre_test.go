@@ -1,6 +1,7 @@
 package calls_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -68,9 +69,7 @@ func found(t *testing.T, c *threenodes.Cluster, talk id.Ref) {
 			t.Fatal(err)
 		}
 		all := written(list)
-		if first == "" {
-			first = all
-		}
+		first = cmp.Or(first, all)
 		if all != first || !strings.Contains(all, "good day") {
 			t.Errorf("node %d read\n%s\nthe first\n%s", n.Index, all, first)
 		}

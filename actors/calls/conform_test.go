@@ -2,6 +2,7 @@ package calls_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"net"
 	"reflect"
@@ -76,9 +77,7 @@ func onLoopback(t *testing.T, test func(*testing.T, linktest.Net)) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if o.Addr == "" {
-			o.Addr = "127.0.0.1:0"
-		}
+		o.Addr = cmp.Or(o.Addr, "127.0.0.1:0")
 		socket, err := net.Listen("tcp", o.Addr)
 		if err != nil {
 			t.Fatal(err)

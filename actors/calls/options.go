@@ -1,6 +1,7 @@
 package calls
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -44,12 +45,8 @@ func (o *Options) EnsureDefaults() {
 	if o.Registerer == nil {
 		o.Registerer = prometheus.NewRegistry()
 	}
-	if o.InFlight == 0 {
-		o.InFlight = 4096
-	}
-	if o.InFlightBytes == 0 {
-		o.InFlightBytes = 32 << 20
-	}
+	o.InFlight = cmp.Or(o.InFlight, 4096)
+	o.InFlightBytes = cmp.Or(o.InFlightBytes, 32<<20)
 }
 
 // Validate returns all errors of the options and changes nothing.

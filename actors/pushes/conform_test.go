@@ -1,6 +1,7 @@
 package pushes_test
 
 import (
+	"cmp"
 	"net"
 	"testing"
 	"testing/synctest"
@@ -48,9 +49,7 @@ func onLoopback(t testing.TB, a *keys.Authority, node id.ID, o linktest.Options)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o.Addr == "" {
-		o.Addr = "127.0.0.1:0"
-	}
+	o.Addr = cmp.Or(o.Addr, "127.0.0.1:0")
 	socket, err := net.Listen("tcp", o.Addr)
 	if err != nil {
 		t.Fatal(err)

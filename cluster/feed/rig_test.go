@@ -77,8 +77,7 @@ func (r *rig) close() {
 
 // settle waits until nothing changes within 100 ms of the bubble's time.
 func (r *rig) settle() {
-	time.Sleep(gatherFor + 100*time.Millisecond)
-	synctest.Wait()
+	synctest.Sleep(gatherFor + 100*time.Millisecond)
 }
 
 // write commits one event with a text.

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"fmt"
@@ -97,15 +98,9 @@ func (o *Options) EnsureDefaults() {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	if o.ReserveBytes == 0 {
-		o.ReserveBytes = DefaultReserve
-	}
-	if o.MemTableBytes == 0 {
-		o.MemTableBytes = DefaultMemTable
-	}
-	if o.CacheBytes == 0 {
-		o.CacheBytes = DefaultCache
-	}
+	o.ReserveBytes = cmp.Or(o.ReserveBytes, DefaultReserve)
+	o.MemTableBytes = cmp.Or(o.MemTableBytes, DefaultMemTable)
+	o.CacheBytes = cmp.Or(o.CacheBytes, DefaultCache)
 	if o.Fatal == nil {
 		o.Fatal = func(err error) { panic(err) }
 	}

@@ -254,8 +254,7 @@ func TestAnIdleStoreWritesItsState(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fs := vfs.NewCrashableMem()
 		put(t, openStore(t, fs, nil), entry(t, 11, 5, 0))
-		time.Sleep(2 * time.Second)
-		synctest.Wait()
+		synctest.Sleep(2 * time.Second)
 		if g := openStore(t, fs.CrashClone(vfs.CrashCloneCfg{}), nil).Group(shard7); g.Applied != 11 {
 			t.Errorf("the state is at %d, want 11", g.Applied)
 		}

@@ -1,6 +1,7 @@
 package link_test
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"net"
 	"sync/atomic"
@@ -48,9 +49,7 @@ func issue(t testing.TB, a *keys.Authority, name string, at time.Time, lasts tim
 // options returns the options of a node with short timeouts.
 func options(t testing.TB, node id.ID, k *keys.Identity, addr string) link.Options {
 	t.Helper()
-	if addr == "" {
-		addr = "127.0.0.1:0"
-	}
+	addr = cmp.Or(addr, "127.0.0.1:0")
 	l, err := net.Listen("tcp", addr)
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,12 +58,8 @@ func (o *Options) EnsureDefaults() {
 	if o.Lanes == nil {
 		o.Lanes = []Lane{Raft}
 	}
-	if o.QueueBytes == 0 {
-		o.QueueBytes = DefaultQueued
-	}
-	if o.Streams == 0 {
-		o.Streams = DefaultStreams
-	}
+	o.QueueBytes = cmp.Or(o.QueueBytes, DefaultQueued)
+	o.Streams = cmp.Or(o.Streams, DefaultStreams)
 	if o.Admit == nil {
 		o.Admit = func(id.ID, string) error { return nil }
 	}
@@ -70,18 +67,10 @@ func (o *Options) EnsureDefaults() {
 		var d net.Dialer
 		o.Dial = func(ctx context.Context, addr string) (net.Conn, error) { return d.DialContext(ctx, "tcp", addr) }
 	}
-	if o.DialTimeout == 0 {
-		o.DialTimeout = 3 * time.Second
-	}
-	if o.BackoffMin == 0 {
-		o.BackoffMin = 50 * time.Millisecond
-	}
-	if o.BackoffMax == 0 {
-		o.BackoffMax = 2 * time.Second
-	}
-	if o.KeepAlive == 0 {
-		o.KeepAlive = 10 * time.Second
-	}
+	o.DialTimeout = cmp.Or(o.DialTimeout, 3*time.Second)
+	o.BackoffMin = cmp.Or(o.BackoffMin, 50*time.Millisecond)
+	o.BackoffMax = cmp.Or(o.BackoffMax, 2*time.Second)
+	o.KeepAlive = cmp.Or(o.KeepAlive, 10*time.Second)
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -149,8 +149,7 @@ func (p *pods) lose(name string) {
 // expect lets a minute pass. Then one cluster at most must have been created, and exactly these nodes must have its data.
 func (p *pods) expect(names string) {
 	p.t.Helper()
-	time.Sleep(time.Minute)
-	synctest.Wait()
+	synctest.Sleep(time.Minute)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	want := strings.Fields(names)

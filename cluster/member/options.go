@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,12 +58,8 @@ type Options struct {
 
 // EnsureDefaults sets the defaults. It is called by Join.
 func (o *Options) EnsureDefaults() {
-	if o.Within == 0 {
-		o.Within = 15 * time.Second
-	}
-	if o.Bind == "" {
-		o.Bind = "0.0.0.0"
-	}
+	o.Within = cmp.Or(o.Within, 15*time.Second)
+	o.Bind = cmp.Or(o.Bind, "0.0.0.0")
 	if o.lookup == nil {
 		o.lookup = net.DefaultResolver.LookupNetIP
 	}
@@ -100,9 +97,7 @@ func (o *Options) config() *memberlist.Config {
 	c.Transport = o.transport
 	c.BindAddr, c.BindPort = o.Bind, o.Port
 	c.AdvertiseAddr, c.AdvertisePort = o.Advertise, o.AdvertisePort
-	if c.AdvertisePort == 0 {
-		c.AdvertisePort = o.Port
-	}
+	c.AdvertisePort = cmp.Or(c.AdvertisePort, o.Port)
 	c.ProbeInterval = 3 * pace.Beat // a node is suspected unless it answers within this time, so it exceeds a round trip of 500 ms
 	c.ProbeTimeout = 150 * time.Millisecond
 	c.SuspicionMult = 3

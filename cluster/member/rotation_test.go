@@ -54,8 +54,7 @@ func TestRotatedGossipKey(t *testing.T) {
 				}
 				o.Must, o.Abandoned = false, func(err error) { reason.Store(&err) }
 				node := w.join(o)
-				time.Sleep(time.Second)
-				synctest.Wait()
+				synctest.Sleep(time.Second)
 				if m, _ := sees(node, "a"); m.Alive != c.joins {
 					w.t.Errorf("it sees a: %v", m.Alive)
 				}

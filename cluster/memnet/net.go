@@ -7,6 +7,7 @@
 package memnet
 
 import (
+	"cmp"
 	"container/heap"
 	"maps"
 	"math/rand/v2"
@@ -67,12 +68,8 @@ type path struct{ from, to id.ID }
 
 // New returns a network that is driven by Step.
 func New(opts Options) *Net {
-	if opts.BreakAfter == 0 {
-		opts.BreakAfter = DefaultBreakAfter
-	}
-	if opts.FrozenAfter == 0 {
-		opts.FrozenAfter = DefaultFrozenAfter
-	}
+	opts.BreakAfter = cmp.Or(opts.BreakAfter, DefaultBreakAfter)
+	opts.FrozenAfter = cmp.Or(opts.FrozenAfter, DefaultFrozenAfter)
 	if opts.Trace == nil {
 		opts.Trace = func(string, id.ID, id.ID, []byte) {}
 	}

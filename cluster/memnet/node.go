@@ -67,12 +67,8 @@ func (n *Net) Join(node id.ID, cfg Config) *Node {
 	if cfg.Lanes == nil {
 		cfg.Lanes = []link.Lane{link.Raft}
 	}
-	if cfg.QueueBytes == 0 {
-		cfg.QueueBytes = link.DefaultQueued
-	}
-	if cfg.Streams == 0 {
-		cfg.Streams = link.DefaultStreams
-	}
+	cfg.QueueBytes = cmp.Or(cfg.QueueBytes, link.DefaultQueued)
+	cfg.Streams = cmp.Or(cfg.Streams, link.DefaultStreams)
 	d := &Node{net: n, id: node, addr: cfg.Addr, cfg: cfg, peers: map[id.ID]*peer{}, readers: map[reader]*inbox{}}
 	n.mu.nodes[cfg.Addr] = d
 	return d

@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -16,15 +17,9 @@ type Limits struct {
 
 // EnsureDefaults sets the defaults.
 func (l *Limits) EnsureDefaults() {
-	if l.Settled == 0 {
-		l.Settled = 30 * time.Second
-	}
-	if l.Hurry == 0 {
-		l.Hurry = 3 * time.Second
-	}
-	if l.Gone == 0 {
-		l.Gone = time.Minute
-	}
+	l.Settled = cmp.Or(l.Settled, 30*time.Second)
+	l.Hurry = cmp.Or(l.Hurry, 3*time.Second)
+	l.Gone = cmp.Or(l.Gone, time.Minute)
 }
 
 // Member is a node as the planner sees it.

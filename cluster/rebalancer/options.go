@@ -3,6 +3,7 @@
 package rebalancer
 
 import (
+	"cmp"
 	"errors"
 	"log/slog"
 	"time"
@@ -119,12 +120,8 @@ func (o *Options) EnsureDefaults() {
 	if o.Load == nil {
 		o.Load = func() *Load { return nil }
 	}
-	if o.Changes == 0 {
-		o.Changes = 8
-	}
-	if o.Transfers == 0 {
-		o.Transfers = 1
-	}
+	o.Changes = cmp.Or(o.Changes, 8)
+	o.Transfers = cmp.Or(o.Transfers, 1)
 }
 
 // Validate returns all errors of the options and changes nothing.

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"errors"
 	"log/slog"
 	"runtime"
@@ -104,24 +105,12 @@ func (o *Options) EnsureDefaults() {
 	if o.Watcher.Applied == nil {
 		o.Watcher.Applied = func(uint16, journal.Entry) {}
 	}
-	if o.Workers == 0 {
-		o.Workers = min((runtime.GOMAXPROCS(0)+1)/2, maxWorkers)
-	}
-	if o.ShardBatches == 0 {
-		o.ShardBatches = 4096
-	}
-	if o.ShardBytes == 0 {
-		o.ShardBytes = 4 << 20
-	}
-	if o.NodeBytes == 0 {
-		o.NodeBytes = 64 << 20
-	}
-	if o.SnapshotRate == 0 {
-		o.SnapshotRate = 32 << 20
-	}
-	if o.ScrubEvery == 0 {
-		o.ScrubEvery = 24 * time.Hour
-	}
+	o.Workers = cmp.Or(o.Workers, min((runtime.GOMAXPROCS(0)+1)/2, maxWorkers))
+	o.ShardBatches = cmp.Or(o.ShardBatches, 4096)
+	o.ShardBytes = cmp.Or(o.ShardBytes, 4<<20)
+	o.NodeBytes = cmp.Or(o.NodeBytes, 64<<20)
+	o.SnapshotRate = cmp.Or(o.SnapshotRate, 32<<20)
+	o.ScrubEvery = cmp.Or(o.ScrubEvery, 24*time.Hour)
 	if o.wakeIn == nil {
 		o.wakeIn = func(d time.Duration, f func()) { time.AfterFunc(d, f) }
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -112,10 +113,7 @@ func printFigures(s streams, figures []*protocol.ReportOK) error {
 			if r.Of != nil {
 				of = fmt.Sprint(*r.Of)
 			}
-			group := r.Name
-			if group == "" {
-				group = r.Key
-			}
+			group := cmp.Or(r.Name, r.Key)
 			fmt.Fprintf(t, "%s\t%s\t%s\t%d\t%s", f.Definition.Metric, time.UnixMilli(r.From).In(at).Format("2006-01-02 15:04"), group, r.Count, of)
 			for _, ms := range [...]int64{r.MeanMS, r.MedianMS, r.P90MS, r.LongestMS} {
 				if f.Definition.Unit == "duration" {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -45,9 +46,7 @@ func (b build) String() string {
 	if len(commit) > 12 {
 		commit = commit[:12]
 	}
-	if commit == "" {
-		commit = "unknown"
-	}
+	commit = cmp.Or(commit, "unknown")
 	if b.Modified {
 		commit += " with changes"
 	}

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -63,9 +64,7 @@ func (c *Cluster) state(ctx context.Context) nodesState {
 		if out.PID == 0 {
 			continue
 		}
-		if s.Shop == "" {
-			s.Shop = out.URL + "/shop/"
-		}
+		s.Shop = cmp.Or(s.Shop, out.URL+"/shop/")
 		all.Go(func() {
 			var l admin.LedEntities
 			if (admin.Client{Addr: out.OpsURL}).Call(ctx, http.MethodGet, "/cluster/entities", nil, &l) == nil {

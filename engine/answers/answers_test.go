@@ -1,6 +1,7 @@
 package answers_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -62,9 +63,7 @@ func put(all ...*ans.Answer) *ans.Command {
 }
 
 func find(f *ans.Find) *ans.Command {
-	if f.Limit == 0 {
-		f.Limit = 50
-	}
+	f.Limit = cmp.Or(f.Limit, 50)
 	return &ans.Command{Body: &ans.Command_Find{Find: f}}
 }
 

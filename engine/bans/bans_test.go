@@ -1,6 +1,7 @@
 package bans_test
 
 import (
+	"cmp"
 	"errors"
 	"net/netip"
 	"strings"
@@ -29,9 +30,7 @@ func newStage() *stage.Stage {
 }
 
 func put(b *ban.Ban) *ban.Command {
-	if b.Reason == "" {
-		b.Reason = "spam"
-	}
+	b.Reason = cmp.Or(b.Reason, "spam")
 	return &ban.Command{Body: &ban.Command_Put{Put: b}}
 }
 

@@ -1,6 +1,7 @@
 package centre
 
 import (
+	"cmp"
 	"net/mail"
 	"net/url"
 	"strings"
@@ -77,12 +78,8 @@ func (s *MailServer) over(old *MailServer) *MailServer {
 	case a == nil && s.Password == "":
 		s.Password = old.GetPassword()
 	case a != nil && b != nil && a.TokenUrl == b.TokenUrl && a.Client == b.Client:
-		if a.ClientSecret == "" {
-			a.ClientSecret = b.ClientSecret
-		}
-		if a.RefreshToken == "" {
-			a.RefreshToken = b.RefreshToken
-		}
+		a.ClientSecret = cmp.Or(a.ClientSecret, b.ClientSecret)
+		a.RefreshToken = cmp.Or(a.RefreshToken, b.RefreshToken)
 	}
 	return s
 }

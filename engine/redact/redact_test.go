@@ -1,6 +1,7 @@
 package redact_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/big"
 	"math/rand/v2"
@@ -81,10 +82,7 @@ func TestMask(t *testing.T) {
 		{"prefix", both.MaskPrefix, "Order 123456 and card 4111 1111 ", "Order 123456 and card "},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			want := strings.ReplaceAll(tt.want, "#", string(redact.Block))
-			if want == "" {
-				want = tt.text
-			}
+			want := cmp.Or(strings.ReplaceAll(tt.want, "#", string(redact.Block)), tt.text)
 			if got := tt.mask(tt.text); got != want {
 				t.Errorf("got %q, want %q", got, want)
 			}

@@ -3,6 +3,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -72,12 +73,8 @@ type Auth struct {
 
 // New makes an Auth.
 func New(o Options) *Auth {
-	if o.TokenLife == 0 {
-		o.TokenLife = 12 * time.Hour
-	}
-	if o.Passwords == 0 {
-		o.Passwords = 2
-	}
+	o.TokenLife = cmp.Or(o.TokenLife, 12*time.Hour)
+	o.Passwords = cmp.Or(o.Passwords, 2)
 	checked := prometheus.NewCounter(prometheus.CounterOpts{
 		Name: "parley_auth_passwords_checked_total", Help: "Passwords compared, each 19 MiB and two passes of argon2id: wrong ones and unknown names too."})
 	if o.Registerer != nil {

@@ -205,8 +205,7 @@ func TestFiguresAreNotPushedToWatchersOfWhatWaits(t *testing.T) {
 			for _, q := range centretest.Queues {
 				b.publish(q, &que.Digest{Assigned: 1, AssignmentGapMs: 1000})
 			}
-			time.Sleep(2 * queuesEvery)
-			synctest.Wait()
+			synctest.Sleep(2 * queuesEvery)
 			h.board.mu.Lock() // orders this read before the next step
 			defer h.board.mu.Unlock()
 			if c.last.After(before) {

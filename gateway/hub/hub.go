@@ -3,6 +3,7 @@
 package hub
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"runtime"
@@ -57,9 +58,7 @@ func New(o Options) *Hub {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	if o.Workers == 0 {
-		o.Workers = 2 * runtime.GOMAXPROCS(0)
-	}
+	o.Workers = cmp.Or(o.Workers, 2*runtime.GOMAXPROCS(0))
 	h := &Hub{Options: o, work: newWorkers(o.Workers), metrics: newMetrics(o.Registerer)}
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.mu.topics, h.mu.people = map[id.ID]*topic{}, map[id.ID]*person{}

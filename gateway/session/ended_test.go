@@ -21,8 +21,7 @@ import (
 
 // pass lets time pass in the bubble and waits until nothing is running.
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 // unrenewable is a backend whose agents signed in so long ago that their tokens cannot be renewed.

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -72,21 +73,15 @@ func New(o Options) *Server {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	if o.Lanes == 0 {
-		o.Lanes = 4 * runtime.GOMAXPROCS(0)
-	}
-	if o.Hellos == 0 {
-		o.Hellos = 256
-	}
+	o.Lanes = cmp.Or(o.Lanes, 4*runtime.GOMAXPROCS(0))
+	o.Hellos = cmp.Or(o.Hellos, 256)
 	if o.OtherGateways == nil {
 		o.OtherGateways = func() []string { return nil }
 	}
 	if o.PageOrigins == nil {
 		o.PageOrigins = func() []string { return Origins(o.OtherGateways()) }
 	}
-	if o.Reconnect == 0 {
-		o.Reconnect = 5 * time.Second
-	}
+	o.Reconnect = cmp.Or(o.Reconnect, 5*time.Second)
 	if o.Starts == nil {
 		o.Starts = StartsAMinute(20)
 	}

@@ -2,6 +2,7 @@ package list
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"math"
@@ -47,9 +48,7 @@ func (x *Index) newScan(q *listing.Query) *scan {
 	if q.Backlog {
 		s.backlog = map[[2]uint32]*listing.Backlog{}
 	}
-	if s.countLimit == 0 {
-		s.countLimit = math.MaxUint64
-	}
+	s.countLimit = cmp.Or(s.countLimit, math.MaxUint64)
 	return s
 }
 

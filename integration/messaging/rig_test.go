@@ -93,8 +93,7 @@ func (r *rig) fails(status int, body string) {
 
 // after lets time pass, and returns the requests since the last call.
 func (r *rig) after(d time.Duration) []request {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	got := r.requests

@@ -2,6 +2,7 @@
 package webhook
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -54,9 +55,7 @@ func New(o Options) *Sender {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	if o.MaxWaiting == 0 {
-		o.MaxWaiting = 500_000
-	}
+	o.MaxWaiting = cmp.Or(o.MaxWaiting, 500_000)
 	return &Sender{opts: o, metrics: newMetrics(o.Registerer)}
 }
 

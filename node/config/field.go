@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"encoding"
 	"fmt"
 	"reflect"
@@ -48,10 +49,7 @@ func walk(v reflect.Value, prefix string) []Field {
 			out = append(out, walk(value, key+".")...)
 			continue
 		}
-		allowed := tag.Get("range")
-		if allowed == "" {
-			allowed = tag.Get("oneof")
-		}
+		allowed := cmp.Or(tag.Get("range"), tag.Get("oneof"))
 		env := "PARLEY_" + strings.ToUpper(strings.ReplaceAll(key, ".", "_"))
 		_, path := tag.Lookup("path")
 		_, mayBeEmpty := tag.Lookup("empty")

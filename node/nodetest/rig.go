@@ -64,8 +64,7 @@ func Bubble(t *testing.T, test func(*testing.T)) {
 
 // Pass lets time pass in a bubble, and waits until the node is idle.
 func Pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 // Start starts a Rig, which stops with the test.

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 )
@@ -62,9 +63,7 @@ func combineBackup(in Input) Backup {
 // limits for full backups are those of the alert ParleyBackupTooOld.
 func (b *Backup) problem(now time.Time, allLed bool) string {
 	limit := 2 * duration(b.IntervalSeconds)
-	if limit == 0 {
-		limit = 48 * time.Hour
-	}
+	limit = cmp.Or(limit, 48*time.Hour)
 	age := duration(seconds(now.Sub(b.LastFullAt)))
 	switch {
 	case b.behind > behindAfter:

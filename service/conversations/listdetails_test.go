@@ -1,6 +1,7 @@
 package conversations_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,9 +18,7 @@ import (
 // putAttribute creates or changes an attribute, by default of conversations.
 func putAttribute(r *Centre, a protocol.Attribute) {
 	a.ID, a.Name = id.Format(id.Attribute, id.ID{14: a.Key[0], 15: a.Key[1]}), a.Key
-	if a.Subject == "" {
-		a.Subject = "conversation"
-	}
+	a.Subject = cmp.Or(a.Subject, "conversation")
 	Do[protocol.VersionOK](r.As(service.Administrator), "put_attribute", a)
 }
 

@@ -1,6 +1,7 @@
 package reports_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"testing"
@@ -224,9 +225,7 @@ func TestReportsByInboxChannelPriorityAndPolicy(t *testing.T) {
 		} {
 			var got []string
 			for _, row := range m.report(protocol.Report{Metric: "volume", By: by}).Rows {
-				if row.Name == "" {
-					row.Name = row.Key
-				}
+				row.Name = cmp.Or(row.Name, row.Key)
 				got = append(got, fmt.Sprint(row.Name, " ", row.Count))
 			}
 			if !slices.Equal(got, want) {

@@ -1,6 +1,7 @@
 package reports_test
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -14,9 +15,7 @@ import (
 
 func putAttribute(r *Centre, a protocol.Attribute) {
 	a.ID, a.Name = id.Format(id.Attribute, id.ID{0: a.Key[0], 1: a.Key[len(a.Key)-1]}), a.Key
-	if a.Subject == "" {
-		a.Subject = "conversation"
-	}
+	a.Subject = cmp.Or(a.Subject, "conversation")
 	Do[protocol.VersionOK](r.As(service.Administrator), "put_attribute", a)
 }
 

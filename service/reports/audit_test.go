@@ -21,9 +21,7 @@ func TestAuditSaysWhoChangedWhat(t *testing.T) {
 		admin, begin := r.As(service.Administrator), time.Now().UnixMilli()
 		audit := func(q protocol.Audit) (all []string, last protocol.AuditOK) {
 			t.Helper()
-			if q.Since == 0 {
-				q.Since = begin
-			}
+			q.Since = cmp.Or(q.Since, begin)
 			a := admin.Call("audit", q)
 			if strings.Contains(string(a.Body), "canary") {
 				t.Errorf("a secret is in %s", a.Body)

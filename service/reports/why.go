@@ -2,6 +2,7 @@ package reports
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -74,9 +75,7 @@ func lastOffers(ctx context.Context, x *service.Exec, target id.Ref, seq uint64,
 	}
 	add := func(e *event.Event, agent, r []byte) {
 		o := offer{e.At.UnixMilli(), id.FromBytes(agent), id.FromBytes(r), ends[id.FromBytes(r)], automatic[id.FromBytes(r)]}
-		if o.outcome == "" {
-			o.outcome = "open"
-		}
+		o.outcome = cmp.Or(o.outcome, "open")
 		offers = append(offers, o)
 	}
 	for before := seq + 1; before > 1 && seq+1-before < whyEvents && len(offers) < whyDecisions; before -= min(before, whyPage) {

@@ -4,6 +4,7 @@
 package threenodes
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"strings"
@@ -60,12 +61,8 @@ const beatApart = replica.TickEvery / 3
 func Run(t *testing.T, o Options, play func(t *Cluster)) {
 	t.Helper()
 	testlevel.Slow(t)
-	if o.Nodes == 0 {
-		o.Nodes = Nodes
-	}
-	if o.Shards == 0 {
-		o.Shards = id.DefaultShards
-	}
+	o.Nodes = cmp.Or(o.Nodes, Nodes)
+	o.Shards = cmp.Or(o.Shards, id.DefaultShards)
 	fs := disks(t, layout{o.Nodes, o.Shards, o.Placed})
 	synctest.Test(t, func(t *testing.T) { run(t, o, fs, play) })
 }

@@ -4,6 +4,7 @@
 package keys
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"crypto/x509"
 	"crypto/x509/pkix"
@@ -89,9 +90,7 @@ func (a *Authority) Issue(name string, now time.Time, lasts time.Duration, rando
 	if !names.MatchString(name) {
 		return nil, fmt.Errorf("keys: %q is not a valid name of a node: use at most 63 lower-case letters, digits, dots and hyphens: %w", name, ErrBad)
 	}
-	if lasts == 0 {
-		lasts = DefaultLasts
-	}
+	lasts = cmp.Or(lasts, DefaultLasts)
 	ends := now.Add(lasts)
 	if ends.After(a.cert.NotAfter) {
 		ends = a.cert.NotAfter

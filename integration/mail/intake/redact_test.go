@@ -25,8 +25,7 @@ func TestCardNumbersAndOriginals(t *testing.T) {
 			r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}, Given: []string{"redact", "mail_originals"}})
 			first, reply := r.mail(ann, "help@shop.example", card), r.mail(ann, "help@shop.example", "Size 42", "In-Reply-To: <1@mail.example.org>")
 			for _, wait := range []time.Duration{0, time.Second, 25 * time.Hour} { // a repetition is recognised without an original too
-				time.Sleep(wait)
-				synctest.Wait()
+				synctest.Sleep(wait)
 				r.take(first, "")
 				r.take(reply, "")
 			}

@@ -111,8 +111,7 @@ func (r *rig) trouble() string {
 }
 
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 // status returns the warning of the sender while e-mails of the inbox wait.

@@ -34,8 +34,7 @@ func readSearchCases(t *testing.T) (cases searchCases) {
 // expectFound checks that a query finds only the customer with a name, or nobody if that is empty.
 func (h *hrCentre) expectFound(who, query, name string) []protocol.ContactRow {
 	h.t.Helper()
-	time.Sleep(time.Second) // the index follows the log
-	synctest.Wait()
+	synctest.Sleep(time.Second) // the index follows the log
 	found := must[protocol.ContactsOK](h.t, h.ask(who, "contacts", protocol.FindContacts{Query: query})).Contacts
 	if len(found) != min(len(name), 1) || name != "" && found[0].Name != name {
 		h.t.Errorf("%q finds %+v, want %q", query, found, name)

@@ -99,8 +99,7 @@ func (h *testCentre) stop() {
 
 // pass lets time pass.
 func (h *testCentre) pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func (h *testCentre) ok(err error) {
