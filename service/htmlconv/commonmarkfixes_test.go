@@ -17,6 +17,8 @@ func TestMarkdownThatNeedsMoreThanGoldmarksDefaults(t *testing.T) {
 		{"an unchecked heading", "- [ ] Title\n  ===", "# ☐ Title"},
 		{"an indented hyphen below text", "a\n    -\nb | c", "a - b | c"},
 		{"an indented delimiter row", "> a|b\n>     -|-\n> c", "> a|b -|- c"},
+		{"numbers below an empty bullet", "-\n  3. a\n  4. b\n- c\n- d", "3. a\n4. b\n\n- c\n- d"},
+		{"bullets below an empty number", "1.\n   - a\n   - b\n2. c\n3. d", "- a\n- b\n\n2. c\n3. d"},
 		{"a table in a list", "10. a|b\n    -|-", "| a | b |"},
 		{"a bracket in the label of a footnote", "a\n[^b[c]: note", `a \[^b\[c]: note`},
 		{"an escaped bracket in the label of a footnote", "a[^b\\[c]\n\n[^b\\[c]: note", "a¹"},

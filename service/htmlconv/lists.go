@@ -73,8 +73,14 @@ func closeSkippedLevels(root *html.Node) {
 			pinNumbers(list)
 		}
 		for is(dom.FirstChildElement(list), "ul", "ol") {
-			pinNumbers(dom.FirstChildElement(list))
-			dom.UnwrapNode(dom.FirstChildElement(list))
+			inner := dom.FirstChildElement(list)
+			if is(inner, list.Data) {
+				pinNumbers(inner)
+				dom.UnwrapNode(inner)
+			} else { // within list, numbers would become bullets, or bullets numbers
+				dom.RemoveNode(inner)
+				list.Parent.InsertBefore(inner, list)
+			}
 		}
 	}
 }
