@@ -107,8 +107,8 @@ race_in_ci="actors|cluster|gateway|node\$|$api_tests"
 
 # go_race FLAGS... is go_test under the race detector. A race ends the process, so that a test notices it in a node too.
 #
-# Pebble uses unsafe pointers at each step, so they are not checked. With more than one thread, two timers of a synctest bubble
-# can crash the detector of Go 1.26. The detector compares the order of accesses, so it finds races with one thread too.
+# Pebble uses unsafe pointers at each step, so they are not checked. Packages run side by side, each on one thread. The
+# detector compares the order of accesses, so it finds races with one thread too.
 go_race() {
   local unchecked='-gcflags=parley/...=-d=checkptr=0 -gcflags=github.com/cockroachdb/...=-d=checkptr=0' # parley inlines Pebble
   CGO_ENABLED=1 GORACE='halt_on_error=1 atexit_sleep_ms=0' RAPID_CHECKS=10 \

@@ -74,8 +74,6 @@ func (s *shardActor) setTimer() {
 	a.set, a.wait = time.Now(), max(0, first.Sub(now))
 	switch l := s.lease; {
 	case a.wait == 0:
-		// In a synctest bubble, Go 1.26 runs a timer that is due at once on the caller's thread, with a context of the race detector
-		// that all timers of the bubble share. Two of them at the same time crash the detector.
 		go l.tell((*shardActor).runDue)
 	case a.timer == nil:
 		a.timer = time.AfterFunc(a.wait, func() { l.tell((*shardActor).runDue) })

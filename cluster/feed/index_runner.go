@@ -83,7 +83,7 @@ func newIndexRunner(f *Feed, i Index) *indexRunner {
 func (r *indexRunner) name() string { return r.index.Name() }
 
 func (r *indexRunner) loop(ctx context.Context) {
-	// A closed channel stands for a timer that is due at once. In Go 1.26, two such timers in a synctest bubble crash the race detector.
+	// A closed channel stands for a timer that is due at once.
 	atOnce := make(chan time.Time)
 	close(atOnce)
 	due, timer := (<-chan time.Time)(atOnce), time.NewTimer(time.Hour)
