@@ -8,8 +8,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Search returns what texts are searched by: in lower case, without accents, and with the digits 0 to 9. A text that is found by one
-// spelling is found by the others. The indexes of lists and of search store the result, so a change needs new formats of them.
+// Search returns what texts are searched by: in lower case, without accents, and with the digits 0 to 9. A text that is
+// found by one spelling is found by the others. The indexes of lists and of search store the result, so a change needs
+// new formats of them. A new version of Unicode does not, because it changes the result only for rare characters.
 func Search(s string) string {
 	s = strings.ToLower(strings.TrimSpace(s))
 	if !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII }) {
