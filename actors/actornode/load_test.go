@@ -90,10 +90,9 @@ func (s *randomLoad) post(c id.Ref, by event.Author) {
 func (s *randomLoad) known(c id.Ref) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if slices.Contains(s.talks, c) {
-		return
+	if !slices.Contains(s.talks, c) {
+		s.talks = append(s.talks, c)
 	}
-	s.talks = append(s.talks, c)
 }
 
 func (s *randomLoad) start(customer int) {

@@ -1,6 +1,7 @@
 package actornode
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -58,28 +59,17 @@ func (o *Options) EnsureDefaults() {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	or := func(n *int, def int) {
-		if *n == 0 {
-			*n = def
-		}
-	}
-	or(&o.Loaders, 4)
-	or(&o.ShardCap, 4096)
-	or(&o.EntityCap, 1024)
-	or(&o.FlightCap, 256)
-	or(&o.KeyCap, 4096)
-	if o.Newest == 0 {
-		o.Newest = entity.Version
-	}
+	o.Loaders = cmp.Or(o.Loaders, 4)
+	o.ShardCap = cmp.Or(o.ShardCap, 4096)
+	o.EntityCap = cmp.Or(o.EntityCap, 1024)
+	o.FlightCap = cmp.Or(o.FlightCap, 256)
+	o.KeyCap = cmp.Or(o.KeyCap, 4096)
+	o.Newest = cmp.Or(o.Newest, entity.Version)
 	if o.ClusterVersion == nil {
 		o.ClusterVersion = func() uint32 { return o.Newest }
 	}
-	if o.EntityBytes == 0 {
-		o.EntityBytes = DefaultEntityBytes
-	}
-	if o.Idle == 0 {
-		o.Idle = 5 * time.Minute
-	}
+	o.EntityBytes = cmp.Or(o.EntityBytes, DefaultEntityBytes)
+	o.Idle = cmp.Or(o.Idle, 5*time.Minute)
 }
 
 // Validate returns all errors of the options and changes nothing.

@@ -27,8 +27,7 @@ func TestTrendComparesTheLastMinuteWithTheTenth(t *testing.T) {
 			}
 			queries.Add(5 * time.Millisecond)
 		}()
-		run := Chats{Duration: 45 * time.Minute,
-			Folders: []string{folder}}
+		run := Chats{Duration: 45 * time.Minute, Folders: []string{folder}}
 		var page strings.Builder
 		if err := reporting.WriteHTML(&page, &Report{Trend: run.recordTrend(t.Context(), time.Now(), measure.NewLatencies(), queries)}); err != nil {
 			t.Fatal(err)

@@ -42,9 +42,7 @@ func (l *ledger) ack(e id.Ref, seq uint64) {
 func (l *ledger) copy() map[id.Ref]uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	out := map[id.Ref]uint64{}
-	maps.Copy(out, l.mu.acked)
-	return out
+	return maps.Clone(l.mu.acked)
 }
 
 // write keeps some batches of one conversation in flight until stop, starting from its version when the host was opened.

@@ -150,9 +150,7 @@ func (n *Net) Step() bool {
 func (n *Net) Counts() map[string]int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	c := make(map[string]int, len(n.mu.counts))
-	maps.Copy(c, n.mu.counts)
-	return c
+	return maps.Clone(n.mu.counts)
 }
 
 // note counts and traces an event. The lock must be held.

@@ -7,7 +7,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/centre"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
@@ -151,6 +150,3 @@ func Unattended(s *State) uint64 { return s.unattendedN }
 
 // Sought returns the reservation that the conversation itself has requested.
 func Sought(s *State) id.ID { return s.search.r }
-
-// WhoWrote gives tests access to the check of an event's actor.
-func WhoWrote(s *State, w event.Author) bool { return s.byCustomer(w) }

@@ -19,11 +19,6 @@ import (
 	"parley/gateway/session"
 )
 
-// pass lets time pass in the bubble and waits until nothing is running.
-func pass(d time.Duration) {
-	synctest.Sleep(d)
-}
-
 // unrenewable is a backend whose agents signed in so long ago that their tokens cannot be renewed.
 type unrenewable struct{ *gatewaytest.Node }
 
@@ -70,7 +65,7 @@ func TestANewTokenOutlivesAnOlderView(t *testing.T) {
 		token := r.backend.Token(gatewaytest.Ana, 1, 24*time.Hour)
 		c := r.connect()
 		must[protocol.HelloOK](c, "hello", protocol.Hello{Role: "agent", Token: token})
-		pass(time.Second)
+		synctest.Sleep(time.Second)
 		must[protocol.Empty](c, "presence", protocol.SetPresence{State: "accepting"})
 		r.backend.HoldPublications(false)
 		r.backend.Agent(gatewaytest.Ana, &agt.Command{Body: &agt.Command_SignOut{SignOut: &agt.SignOut{All: true}}})
@@ -102,7 +97,7 @@ func TestNoCommandPassesWithATokenThatRanOut(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		const life = 1100 * time.Millisecond
 		c := r.agentFor(life)
-		pass(life)
+		synctest.Sleep(life)
 		asked := r.backend.Asked()
 		c.send(`{"id":90,"cmd":"presence","key":"` + r.key() + `","body":{"state":"accepting"}}`)
 		if code, _ := c.closing(); code != protocol.CloseSignIn {
@@ -133,7 +128,7 @@ func TestCursorsAreNoOpenedConversations(t *testing.T) {
 		r.assign(work, gatewaytest.Ana)
 		a, _ := r.agent(gatewaytest.Ana, cursors...)
 		must[protocol.RowOK](a, "open", protocol.OfConv{Conv: cursors[50].Conv})
-		pass(0) // the session has received its work
+		synctest.Sleep(0) // the session has received its work
 		r.backend.Converse(event.Agent(gatewaytest.Ana), work, &conv.Command{Body: &conv.Command_Unassign{Unassign: &conv.Unassign{}}})
 		kept, err := id.Parse(id.Conversation, cursors[1].Conv)
 		if err != nil {

@@ -3,6 +3,7 @@ package session_test
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/actors"
@@ -49,7 +50,7 @@ func TestWhichRefusalsAreAnOutage(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				ana, _ := r.agent(gatewaytest.Ana)
-				pass(time.Second)
+				synctest.Sleep(time.Second)
 				tt.happens(r)
 				ana.ws.Close()
 				waits := func() bool {
@@ -59,10 +60,10 @@ func TestWhichRefusalsAreAnOutage(t *testing.T) {
 					}
 					return v.(*agt.View).Presence != agt.Presence_OFFLINE
 				}
-				if pass(55 * time.Second); waits() != tt.want {
+				if synctest.Sleep(55 * time.Second); waits() != tt.want {
 					t.Errorf("the grace is extended: %v", !tt.want)
 				}
-				if pass(15 * time.Second); waits() {
+				if synctest.Sleep(15 * time.Second); waits() {
 					t.Error("the grace does not end")
 				}
 			}, tt.option)

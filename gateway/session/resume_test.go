@@ -119,7 +119,7 @@ func stream(t *testing.T, notes int, leak bool) (out []byte) {
 		ok, cid := c.start("Hello")
 		_ = c.ws.Close()
 		seen := r.assign(cid, gatewaytest.Ana)
-		pass(5 * time.Second) // the position in the queue is no longer sent
+		synctest.Sleep(5 * time.Second) // the position in the queue is no longer sent
 		c, _ = r.customer(1, protocol.Cursor{Conv: ok.Conv, Seq: 3})
 		if pub := r.backend.Conversation(cid).Pub; pub != 3 {
 			t.Fatalf("%d events for the customer, %d in all", pub, seen)

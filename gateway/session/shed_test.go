@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/gorilla/websocket"
@@ -100,7 +101,7 @@ func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
 		ended, _ := former.start("Hello")
 		must[protocol.Empty](former, "end", protocol.OfConv{Conv: ended.Conv})
 		token := r.backend.Token(gatewaytest.Ana, 1, time.Hour)
-		pass(time.Second)
+		synctest.Sleep(time.Second)
 		r.rush()
 
 		began := time.Now()
@@ -125,7 +126,7 @@ func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
 		if g := r.connectScreened().call("hello", claim); !isBusy(g) {
 			t.Errorf("a visitor who claims a conversation gets %s", g.raw)
 		}
-		pass(2 * time.Second) // beyond the deadline of the screening
+		synctest.Sleep(2 * time.Second) // beyond the deadline of the screening
 		must[protocol.SendOK](reloaded, "send", protocol.Send{Conv: running.Conv, Text: "Still here"})
 	}, withAdmission)
 }
@@ -133,7 +134,7 @@ func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
 func TestAScreenedConnectionIsServedLikeAnyOther(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		slow := r.connectScreened()
-		pass(2 * time.Second)
+		synctest.Sleep(2 * time.Second)
 		must[protocol.HelloOK](slow, "hello", customerHello(1))
 
 		long := customerHello(2) // more than one read takes

@@ -33,7 +33,7 @@ func TestARushLeavesRunningConversationsAlone(t *testing.T) {
 		ended, _ := former.start("Hello")
 		must[protocol.Empty](former, "end", protocol.OfConv{Conv: ended.Conv})
 		newcomer, _ := r.customer(3)
-		pass(time.Second)
+		synctest.Sleep(time.Second)
 		calm := gatewaytest.Overload(&r.server.Env.Admission)
 
 		began := time.Now()
@@ -86,7 +86,7 @@ func TestARushLeavesRunningConversationsAlone(t *testing.T) {
 		if g := newcomer.callKey("start", key, protocol.Start{Text: "Hello"}); g.Error != nil {
 			t.Errorf("a start that has waited for a slot gets %s", g.raw)
 		}
-		if pass(time.Second); !typingArrives() || !previewArrives() {
+		if synctest.Sleep(time.Second); !typingArrives() || !previewArrives() {
 			t.Error("typing is not shown after the rush")
 		}
 	})
@@ -149,7 +149,7 @@ func TestVisitorsMakeRoomOnAFullNode(t *testing.T) {
 		}
 		must[protocol.Empty](talking, "end", protocol.OfConv{Conv: running.Conv})
 		second.until(func(g got) bool { return g.Ev != "" && g.Seq > running.Seq })
-		pass(6 * time.Second)
+		synctest.Sleep(6 * time.Second)
 		r.agent(gatewaytest.Bo) // in the place of a customer whose conversation has ended
 	}, func(o *session.Options, _ *hub.Options) { o.Limits.Connections = 3 })
 }

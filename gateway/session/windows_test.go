@@ -2,6 +2,7 @@ package session_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/engine/id"
@@ -13,7 +14,7 @@ func TestAnotherWindowSeesTheFirstConversation(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		first, _ := r.customer(1)
 		second, _ := r.customer(1)
-		pass(15 * time.Second)
+		synctest.Sleep(15 * time.Second)
 		begin := time.Now()
 		ok, _ := first.start("Hello")
 		second.until(func(g got) bool { return g.Conv == ok.Conv && g.Seq == 2 })
@@ -32,7 +33,7 @@ func TestAWindowSeesAConversationBegunElsewhere(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		pass(15 * time.Second)
+		synctest.Sleep(15 * time.Second)
 		begin := time.Now()
 		r.backend.Begin(contact, "", "Hello")
 		c.until(func(g got) bool { return g.Seq == 2 })
@@ -49,7 +50,7 @@ func TestNothingOvertakesTheAnswerOfWhoBegins(t *testing.T) {
 		r.backend.DelayAnswers(100 * time.Millisecond)
 		defer func() {
 			r.backend.DelayAnswers(0)
-			pass(time.Second)
+			synctest.Sleep(time.Second)
 		}()
 		ok, _ := c.start("Hello")
 		must[protocol.Empty](c, "end", protocol.OfConv{Conv: ok.Conv})

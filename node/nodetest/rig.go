@@ -63,9 +63,7 @@ func Bubble(t *testing.T, test func(*testing.T)) {
 }
 
 // Pass lets time pass in a bubble, and waits until the node is idle.
-func Pass(d time.Duration) {
-	synctest.Sleep(d)
-}
+func Pass(d time.Duration) { synctest.Sleep(d) }
 
 // Start starts a Rig, which stops with the test.
 func Start(t testing.TB, o Options) *Rig {

@@ -90,8 +90,7 @@ func (c *Checks) Run(ctx context.Context) []Result {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	c.mu.Lock()
-	checks := make(map[string]Check, len(c.mu.byName))
-	maps.Copy(checks, c.mu.byName)
+	checks := maps.Clone(c.mu.byName)
 	draining := c.mu.draining
 	results := []Result{}
 	for name, note := range c.mu.notes {

@@ -20,8 +20,7 @@ func TestASlowServerStillServesTheAssistant(t *testing.T) {
 		var chat openaitest.Server
 		chat.Script(openaitest.Say("In fünf Tagen."))
 		r.Outside.Handle("/v1/chat/completions", &chat)
-		bot := protocol.Bot{Name: "Ada",
-			Model: &protocol.Model{URL: settings.URL, Name: "large"}}
+		bot := protocol.Bot{Name: "Ada", Model: &protocol.Model{URL: settings.URL, Name: "large"}}
 		trial := protocol.TestAssistant{Inbox: id.Format(id.Inbox, gatewaytest.Inbox), Text: aboutMoney}
 		trial.ID = Do[protocol.Credentials](r.admin, "put_bot", bot).ID
 		becomesSlow := func() {

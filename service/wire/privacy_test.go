@@ -102,7 +102,6 @@ func (m *marks) config() *centre.Config {
 	for range 2 { // the objects name others
 		all := reflect.ValueOf(c).Elem()
 		for _, f := range all.Fields() {
-			f := f
 			switch {
 			case !f.CanSet():
 			case f.Kind() == reflect.Pointer:

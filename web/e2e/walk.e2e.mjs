@@ -1,8 +1,8 @@
 // The whole way of one conversation, with customer and agent side by side.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { after, before, test } from 'node:test';
 import { join } from 'node:path';
+import { after, before, test } from 'node:test';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
 import { png } from './lib/picture.mjs';

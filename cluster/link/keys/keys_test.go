@@ -139,8 +139,7 @@ func TestRefused(t *testing.T) {
 		{"a path as a name", func(fstest.MapFS) {}, "../a", keys.ErrBad},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			m := fstest.MapFS{}
-			maps.Copy(m, f.MapFS)
+			m := maps.Clone(f.MapFS)
 			c.change(m)
 			if _, err := keys.Load(m, c.node); !errors.Is(err, c.want) {
 				t.Errorf("got %v, want %v", err, c.want)

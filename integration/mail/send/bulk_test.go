@@ -3,6 +3,7 @@ package send
 import (
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/engine/id"
@@ -46,10 +47,10 @@ func TestAnAgentsReplyOvertakesABulkReply(t *testing.T) {
 					r.node.Answer(gatewaytest.Ana, c, "It is on its way.")
 				}
 
-				pass(5 * time.Minute)
+				synctest.Sleep(5 * time.Minute)
 				fresh := r.ticket(gatewaytest.Inbox)
 				answer(fresh)
-				pass(ticketMail + tt.reply)
+				synctest.Sleep(ticketMail + tt.reply)
 				if sent(fresh) != 1 {
 					t.Errorf("the reply is not sent after %v", tt.reply)
 				}
@@ -60,12 +61,12 @@ func TestAnAgentsReplyOvertakesABulkReply(t *testing.T) {
 					waiting = tickets[i]
 				}
 				answer(waiting)
-				pass(ticketMail + 2*tt.reply)
+				synctest.Sleep(ticketMail + 2*tt.reply)
 				if sent(waiting) != 2 {
 					t.Errorf("the ticket that has both replies: %v", r.states(waiting))
 				}
 
-				pass(time.Until(began.Add(tt.all)))
+				synctest.Sleep(time.Until(began.Add(tt.all)))
 				last := r.accepted[len(r.accepted)-1].at
 				t.Logf("the last e-mail has left after %v; %d sign-ins, %d refusals", last.Sub(began), r.count().signIns, r.count().refusals)
 				if len(r.accepted) != bulk+2 || r.count().signIns > 30 {

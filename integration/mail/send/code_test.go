@@ -2,6 +2,7 @@ package send
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/engine/centre"
@@ -51,7 +52,7 @@ func TestACodeThatCannotBeSentAtOnceGoesToAgents(t *testing.T) {
 			}
 			inRig(t, &provider{script: script}, func(t *testing.T, r *rig) {
 				c := r.requestCode()
-				pass(codeWaitIn + 10*time.Second)
+				synctest.Sleep(codeWaitIn + 10*time.Second)
 				status := r.node.Conversation(c).Status
 				if r.countAccepted() != tt.mails || status != tt.status {
 					t.Errorf("%d e-mails, and the conversation is %v", r.countAccepted(), status)

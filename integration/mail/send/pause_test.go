@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/emersion/go-smtp"
@@ -77,7 +78,7 @@ func TestEmailsLeaveAtTheAllowedRate(t *testing.T) {
 			inRig(t, &provider{script: perMinute(tt.verb, tt.refusal)}, func(t *testing.T, r *rig) {
 				tickets := r.bulkReply(mails)
 				for range 4 * (time.Minute + maxBriefPause) / time.Second {
-					pass(time.Second)
+					synctest.Sleep(time.Second)
 					if told := r.status() + r.trouble(); told != "" {
 						t.Fatal(told)
 					}
@@ -99,14 +100,14 @@ func TestAServerAsksToWaitForTwelveMinutes(t *testing.T) {
 	p := &provider{script: until(12*time.Minute, "HELLO", "421 4.3.2 Service not available")}
 	inRig(t, p, func(t *testing.T, r *rig) {
 		tickets := r.bulkReply(115)
-		pass(2 * time.Minute)
+		synctest.Sleep(2 * time.Minute)
 		if got := r.status(); !strings.HasSuffix(got, ": cannot send since 2000-01-01T00:00:20Z: connect: the server answers 421") {
 			t.Errorf("after two minutes, the status is %q", got)
 		}
 		if got := r.sender.Status(nil); got != "" {
 			t.Errorf("after the e-mails have moved to another node, the status is %q", got)
 		}
-		pass(4 * time.Minute)
+		synctest.Sleep(4 * time.Minute)
 		for _, c := range tickets {
 			if !slices.Contains(r.states(c), conv.MailState_MAIL_DELAYED) {
 				t.Fatal("after six minutes, an e-mail is not shown as late")
@@ -115,7 +116,7 @@ func TestAServerAsksToWaitForTwelveMinutes(t *testing.T) {
 		if !strings.Contains(r.trouble(), "Service not available") {
 			t.Errorf("administrators are told %q", r.trouble())
 		}
-		pass(6*time.Minute + 12*time.Minute/4)
+		synctest.Sleep(6*time.Minute + 12*time.Minute/4)
 		if len(r.mails()) != 115 || r.count().refusals > 50 || r.status()+r.trouble() != "" {
 			t.Errorf("%d e-mails after %d refusals; status %q, trouble %q", len(r.mails()), r.count().refusals, r.status(), r.trouble())
 		}
@@ -137,11 +138,11 @@ func TestTooManySignInsPauseTheAccount(t *testing.T) {
 	inRig(t, p, func(t *testing.T, r *rig) {
 		r.transcript(gatewaytest.Inbox)
 		r.bulkReply(20)
-		pass(pauseAccount - time.Minute)
+		synctest.Sleep(pauseAccount - time.Minute)
 		if r.count().signIns != 1 || !strings.Contains(r.trouble(), "Too many login") || !strings.Contains(r.status(), "454") {
 			t.Errorf("%d sign-ins, trouble %q, status %q", r.count().signIns, r.trouble(), r.status())
 		}
-		pass(time.Minute)
+		synctest.Sleep(time.Minute)
 		if len(r.mails()) != 21 {
 			t.Errorf("%d e-mails after the pause", len(r.mails()))
 		}
@@ -151,7 +152,7 @@ func TestTooManySignInsPauseTheAccount(t *testing.T) {
 func TestTheStatusEndsWithTheAccount(t *testing.T) {
 	inRig(t, &provider{script: until(time.Hour, "AUTH", "535 5.7.8 Wrong password")}, func(t *testing.T, r *rig) {
 		r.transcript(gatewaytest.Inbox)
-		pass(30 * time.Minute)
+		synctest.Sleep(30 * time.Minute)
 		if got := r.status(); !strings.HasSuffix(got, "since 2000-01-01T00:00:00Z: sign_in: the server answers 535") {
 			t.Errorf("status %q", got)
 		}
@@ -172,7 +173,7 @@ func TestAServerAllowsOnlyOneConnection(t *testing.T) {
 	}}
 	inRig(t, p, func(t *testing.T, r *rig) {
 		r.bulkReply(150)
-		pass(5*time.Minute + 30*time.Second)
+		synctest.Sleep(5*time.Minute + 30*time.Second)
 		if len(r.mails()) != 150 || r.count().signIns > 30 {
 			t.Errorf("%d e-mails, %d sign-ins", len(r.mails()), r.count().signIns)
 		}
@@ -189,12 +190,12 @@ func TestOneEmailDoesNotPauseTheOthersForLong(t *testing.T) {
 	inRig(t, p, func(t *testing.T, r *rig) {
 		r.transcript(gatewaytest.Inbox)
 		for _, gap := range []time.Duration{time.Second, 10 * time.Minute, time.Hour, time.Second} {
-			pass(gap)
+			synctest.Sleep(gap)
 			for range 20 {
 				r.transcript(gatewaytest.Inbox)
-				pass(time.Second)
+				synctest.Sleep(time.Second)
 			}
-			pass(2 * pauseThrottled)
+			synctest.Sleep(2 * pauseThrottled)
 			if len(r.mails()) != r.tickets-1 {
 				t.Fatalf("%d of %d e-mails", len(r.mails()), r.tickets-1)
 			}
@@ -221,12 +222,12 @@ func TestTheRateLimitOfOneRecipientDelaysNobodyElse(t *testing.T) {
 			inRig(t, p, func(t *testing.T, r *rig) {
 				r.transcript(gatewaytest.Inbox)
 				for _, gap := range []time.Duration{190 * time.Second, 4 * time.Minute, 10 * time.Minute} {
-					pass(gap)
+					synctest.Sleep(gap)
 					if told := r.status() + r.trouble(); told != "" {
 						t.Fatalf("administrators are told %q", told)
 					}
 					r.transcript(gatewaytest.Inbox)
-					pass(2 * maxBriefPause)
+					synctest.Sleep(2 * maxBriefPause)
 					if len(r.mails()) != r.tickets-1 {
 						t.Fatalf("%d of %d e-mails", len(r.mails()), r.tickets-1)
 					}
@@ -252,11 +253,11 @@ func TestAServerThatHangs(t *testing.T) {
 		if got := r.states(r.transcript(gatewaytest.Other)); !slices.Equal(got, sentAtOnce) {
 			t.Errorf("the e-mail of another inbox: %v", got)
 		}
-		pass(waitIn)
+		synctest.Sleep(waitIn)
 		if got := r.status(); !strings.Contains(got, errBusy.Error()) {
 			t.Errorf("status %q", got)
 		}
-		pass(8 * time.Minute)
+		synctest.Sleep(8 * time.Minute)
 		if len(r.mails()) != 101 || r.status() != "" {
 			t.Errorf("%d e-mails, status %q", len(r.mails()), r.status())
 		}
@@ -269,7 +270,7 @@ func TestAPasswordResetWaitsForABriefPause(t *testing.T) {
 		r.transcript(gatewaytest.Inbox)
 		to := &centre.Agent{Id: gatewaytest.Sofia.Bytes(), Email: "sofia@shop.example"}
 		failed := r.sender.PasswordReset(t.Context(), gatewaytest.Inbox, to, "https://help.example/login/reset#x", "en")
-		pass(time.Minute)
+		synctest.Sleep(time.Minute)
 		if failed != nil || len(r.mails()) != 2 {
 			t.Errorf("%+v, with %d e-mails", failed, len(r.mails()))
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/engine/msg/conv"
@@ -16,18 +17,18 @@ func TestAConnectionIsKeptForAWhile(t *testing.T) {
 	inRig(t, &provider{}, func(t *testing.T, r *rig) {
 		for range 2 * reuseFor / (10 * time.Second) {
 			r.transcript(gatewaytest.Inbox)
-			pass(10 * time.Second)
+			synctest.Sleep(10 * time.Second)
 		}
 		if len(r.mails()) != r.tickets || r.count().signIns != 2 || r.count().open != 1 {
 			t.Errorf("%d of %d e-mails, %d sign-ins, %d connections", len(r.mails()), r.tickets, r.count().signIns, r.count().open)
 		}
-		pass(idleFor)
+		synctest.Sleep(idleFor)
 		if r.count().open != 0 {
 			t.Error("an idle connection stays open")
 		}
 		r.transcript(gatewaytest.Inbox)
 		r.sender.CloseIdleConnections()
-		pass(0)
+		synctest.Sleep(0)
 		if r.count().open != 0 {
 			t.Error("a connection stays open after the node has stopped")
 		}
@@ -58,15 +59,15 @@ func TestAKeptConnectionIsStale(t *testing.T) {
 			inRig(t, p, func(t *testing.T, r *rig) {
 				for range 3 {
 					c := r.transcript(gatewaytest.Inbox)
-					pass(5 * time.Second)
+					synctest.Sleep(5 * time.Second)
 					if len(r.mails()) < r.tickets && strings.Contains(name, "firewall") {
-						pass(answerIn)
+						synctest.Sleep(answerIn)
 					}
 					if got := r.states(c); !slices.Equal(got, sentAtOnce) || r.status()+r.trouble() != "" {
 						t.Errorf("%v, status %q, trouble %q", got, r.status(), r.trouble())
 					}
 				}
-				pass(time.Hour)
+				synctest.Sleep(time.Hour)
 				if len(r.mails()) != 3 || r.count().signIns != 3 {
 					t.Errorf("%d e-mails, %d sign-ins", len(r.mails()), r.count().signIns)
 				}
@@ -86,11 +87,11 @@ func TestAnUnansweredEmailIsAFailedAttempt(t *testing.T) {
 	inRig(t, p, func(t *testing.T, r *rig) {
 		r.transcript(gatewaytest.Inbox)
 		r.transcript(gatewaytest.Inbox)
-		pass(59 * time.Second)
+		synctest.Sleep(59 * time.Second)
 		if r.count().signIns != 1 {
 			t.Error("it was repeated at once")
 		}
-		pass(2 * time.Second)
+		synctest.Sleep(2 * time.Second)
 		if len(r.mails()) != 2 {
 			t.Error("it was not repeated")
 		}

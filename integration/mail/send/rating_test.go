@@ -4,6 +4,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/actors"
@@ -46,12 +47,12 @@ func TestRatingMailThatWaits(t *testing.T) {
 				r.sender.ChatURL = "https://chat.example"
 				ticket := r.ticket(gatewaytest.Inbox)
 				r.node.PlanRating(ticket)
-				pass(time.Hour)
+				synctest.Sleep(time.Hour)
 				if attempts.Load() < 2 || r.countAccepted() != 1 {
 					t.Fatalf("%d attempts, %d e-mails", attempts.Load(), r.countAccepted())
 				}
 				tt.meanwhile(r, ticket)
-				pass(30 * time.Minute)
+				synctest.Sleep(30 * time.Minute)
 				if r.countAccepted() != tt.want || r.sender.RatingStatus() != "" {
 					t.Errorf("%d e-mails, status %q", r.countAccepted(), r.sender.RatingStatus())
 				}
@@ -72,7 +73,7 @@ func TestLanguageOfARatingMail(t *testing.T) {
 				ticket := r.ticketWith(gatewaytest.Inbox, "Invoice")
 				r.node.Write(ticket, tt.message)
 				r.node.PlanRating(ticket)
-				pass(time.Hour)
+				synctest.Sleep(time.Hour)
 				config := *r.node.Config()
 				inbox := &centre.Inbox{Language: tt.fallback, RatingByEmail: true}
 				config.Inboxes = map[id.ID]*centre.Inbox{gatewaytest.Inbox: inbox}
@@ -98,7 +99,7 @@ func TestRatingMailNeedsAPublicURL(t *testing.T) {
 		if before != "" || !strings.Contains(r.sender.RatingStatus(), "public_url") {
 			t.Errorf("the status is %q, and then %q", before, r.sender.RatingStatus())
 		}
-		pass(time.Hour)
+		synctest.Sleep(time.Hour)
 		events, err := r.node.History(t.Context(), actors.History{Target: id.Ref{Kind: id.Conversation, ID: ticket}, Limit: page})
 		var why string
 		for _, e := range events {

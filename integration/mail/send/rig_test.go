@@ -72,7 +72,7 @@ func (r *rig) bulkReply(n int) (tickets []id.ID) {
 		r.node.Converse(event.System, c, &conv.Command{Body: &conv.Command_Announce{Announce: announce}})
 		tickets = append(tickets, c)
 	}
-	pass(ticketMail)
+	synctest.Sleep(ticketMail)
 	return tickets
 }
 
@@ -108,10 +108,6 @@ func (r *rig) trouble() string {
 		r.t.Fatal(err)
 	}
 	return v.GetSendTrouble().GetWhy()
-}
-
-func pass(d time.Duration) {
-	synctest.Sleep(d)
 }
 
 // status returns the warning of the sender while e-mails of the inbox wait.

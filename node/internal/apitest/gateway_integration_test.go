@@ -98,9 +98,7 @@ func (h *testCentre) stop() {
 }
 
 // pass lets time pass.
-func (h *testCentre) pass(d time.Duration) {
-	synctest.Sleep(d)
-}
+func (h *testCentre) pass(d time.Duration) { synctest.Sleep(d) }
 
 func (h *testCentre) ok(err error) {
 	h.t.Helper()
