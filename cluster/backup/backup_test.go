@@ -21,14 +21,10 @@ func remake(change func(m map[string]any)) func(t *testing.T, fs vfs.FS, dir str
 	return func(t *testing.T, fs vfs.FS, dir string) {
 		t.Helper()
 		var m map[string]any
-		if err := json.Unmarshal(get(t, fs, dir+"/MANIFEST.json"), &m); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal(get(t, fs, dir+"/MANIFEST.json"), &m))
 		change(m)
 		text, err := json.Marshal(m)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		sum := sha256.Sum256(text)
 		put(t, fs, dir+"/MANIFEST.json", text)
 		put(t, fs, dir+"/MANIFEST.sha256", []byte(hex.EncodeToString(sum[:])+"\n"))
@@ -65,9 +61,7 @@ func truncate(file string) func(*testing.T, vfs.FS, string) {
 
 func gone(file string) func(*testing.T, vfs.FS, string) {
 	return func(t *testing.T, fs vfs.FS, dir string) {
-		if err := fs.Remove(dir + "/" + file); err != nil {
-			t.Fatal(err)
-		}
+		must(t, fs.Remove(dir+"/"+file))
 	}
 }
 
@@ -174,15 +168,11 @@ func TestPart(t *testing.T) {
 	if _, err := backup.Create(fs, parent, name); !errors.Is(err, backup.ErrExists) {
 		t.Errorf("created twice: %v", err)
 	}
-	if err := w.Finish(m); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Finish(m))
 	if _, err := backup.Create(fs, parent, name); !errors.Is(err, backup.ErrExists) {
 		t.Errorf("created over another: %v", err)
 	}
-	if err := fs.Rename(w.Dir(), part); err != nil {
-		t.Fatal(err)
-	}
+	must(t, fs.Rename(w.Dir(), part))
 	if _, err := restore(t, fs, part, target(fs)); !errors.Is(err, backup.ErrPart) {
 		t.Errorf("restored from a part: %v", err)
 	}
@@ -193,9 +183,7 @@ func TestWriterRefuses(t *testing.T) {
 	fs := vfs.NewMem()
 	s := origin(t)
 	w, err := backup.Create(fs, parent, name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	snap := snapshot(t, s, shard7)
 	if _, err := w.Shard(shard7, bytes.NewReader(snap[:len(snap)-1])); !errors.Is(err, journal.ErrBadSnapshot) {
 		t.Errorf("a stream that breaks off: %v", err)
@@ -214,9 +202,7 @@ func TestWriterRefuses(t *testing.T) {
 	if _, err := w.Shard(shard7, bytes.NewReader(snap)); err != nil {
 		t.Errorf("again: %v", err)
 	}
-	if err := w.Abort(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Abort())
 	if all, err := backup.List(t.Context(), backup.Folder{FS: fs, Dir: parent}); err != nil || len(all) != 0 {
 		t.Errorf("left after Abort: %+v, %v", all, err)
 	}
@@ -248,13 +234,9 @@ func TestRestoreRefuses(t *testing.T) {
 func TestMissingAttachments(t *testing.T) {
 	fs := vfs.NewMem()
 	s := originWith(t, id.MaxShards)
-	if err := s.RemoveFile(shard7, conv.ID, hash); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.RemoveFile(shard7, conv.ID, hash))
 	w, m := write(t, fs, s)
-	if err := w.Finish(m); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Finish(m))
 	v, err := backup.Verify(fs, w.Dir(), nil)
 	if err != nil || len(v.Missing) != 1 || v.Missing[0] != attached || v.Format != 2 {
 		t.Fatalf("%v: %+v", err, v)

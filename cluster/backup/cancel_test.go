@@ -16,14 +16,10 @@ import (
 // Reading a backup, which can take hours, ends with the first Ctrl+C.
 func TestReadingEndsWithItsContext(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "shard")
-	if err := os.WriteFile(name, make([]byte, 100), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(name, make([]byte, 100), 0o600))
 	ctx, cancel := context.WithCancel(t.Context())
 	f, err := backup.WithContext(ctx, vfs.Default).Open(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	if _, err := io.ReadFull(f, make([]byte, 50)); err != nil {
 		t.Fatal(err)

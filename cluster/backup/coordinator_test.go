@@ -73,9 +73,7 @@ func (d *testCluster) start() {
 		o.Cluster, o.Key = first.ClusterID(), first.ClusterKey()
 	}
 	s, err := journal.OpenStore(o)
-	if err != nil {
-		d.t.Fatal(err)
-	}
+	must(d.t, err)
 	transport := &replica.LinkTransport{}
 	n := &testNode{}
 	if n.host, err = replica.New(replica.Options{Store: s, Transport: transport, Now: time.Now, ScrubEvery: -1, Holders: d.holders}); err != nil {
@@ -99,9 +97,7 @@ func (d *testCluster) start() {
 		return ids
 	}})
 	d.nodes = append(d.nodes, n)
-	if err := n.host.Start(); err != nil {
-		d.t.Fatal(err)
-	}
+	must(d.t, n.host.Start())
 }
 
 // holders returns the nodes that hold a shard.
@@ -196,9 +192,7 @@ func TestAnyNodeBacksUpAll(t *testing.T) {
 		for n, node := range d.nodes {
 			token := uint64(100 * (n + 1))
 			places, err := node.coordinator.Begin(t.Context(), token)
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			for _, s := range []uint16{second, third, all, 2} {
 				d.write(s, uint64(4+n)) // is not in it
 			}
@@ -259,9 +253,7 @@ func TestPinsEnd(t *testing.T) {
 		for range 2 { // read from time to time
 			<-time.After(6 * time.Minute)
 			for _, s := range []uint16{second, third, 2} {
-				if err := coordinator.WriteTo(t.Context(), 100, s, io.Discard); err != nil {
-					t.Fatal(err)
-				}
+				must(t, coordinator.WriteTo(t.Context(), 100, s, io.Discard))
 			}
 		}
 		if err := coordinator.WriteTo(t.Context(), 200, 2, io.Discard); !errors.Is(err, backup.ErrUnpinned) {

@@ -18,9 +18,7 @@ import (
 func TestTheListOfErasuresOnlyGrows(t *testing.T) {
 	fs, one, two := vfs.NewMem(), id.ID{15: 1}.Bytes(), id.ID{15: 2}.Bytes()
 	want := []*era.Erasure{{Conversation: one, At: 5, Since: 1, Number: 7, Why: convmsg.EraseWhy_DELETED_BEFORE}, {Contacts: [][]byte{one, two}, At: 9, By: two}}
-	if err := fs.MkdirAll("backups", 0o700); err != nil {
-		t.Fatal(err)
-	}
+	must(t, fs.MkdirAll("backups", 0o700))
 	for _, more := range [][]*era.Erasure{want, {{Contacts: [][]byte{one}, At: 9}}, nil} {
 		if n, err := backup.AddErasures(t.Context(), backup.Folder{FS: fs, Dir: "backups"}, more); n != 2 || err != nil {
 			t.Fatalf("%d erasures: %v", n, err)

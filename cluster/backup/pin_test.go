@@ -44,9 +44,7 @@ func (a peerAnswers) ask(question, order string, args ...any) ([]byte, error) {
 // the store can close.
 func TestEveryPinIsLetGo(t *testing.T) {
 	s, err := journal.OpenStore(journaltest.Options(vfs.NewMem()))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	a := peerAnswers{}
 	coordinator := backup.New(backup.Options{Host: pinnableHost{store: s}, Requests: a, Now: time.Now})
 	for _, shards := range []string{"[7]", "[7,8,7]", "[8]"} {

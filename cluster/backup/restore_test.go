@@ -17,17 +17,11 @@ func TestARestoredClusterHasTheShardsOfItsBackup(t *testing.T) {
 	for shards, format := range map[uint16]int{19: 3, id.MaxShards: 1} {
 		fs := vfs.NewMem()
 		w, m := write(t, fs, originWith(t, shards))
-		if err := w.Finish(m); err != nil {
-			t.Fatal(err)
-		}
+		must(t, w.Finish(m))
 		r, err := restore(t, fs, w.Dir(), target(fs))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		s, err := journal.OpenStore(journal.Options{Dir: "data", FS: fs})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if s.Shards() != shards || r.Manifest.Format != format {
 			t.Errorf("%d shards from format %d, want %d from format %d", s.Shards(), r.Manifest.Format, shards, format)
 		}
@@ -44,16 +38,12 @@ func TestRestored(t *testing.T) {
 	to := target(fs)
 	to.Progress = func(stage string, done, of int) { finished[stage] = done == of }
 	r, err := restore(t, fs, dir, to)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if !finished["verify, KB"] || !finished["restore, KB"] || !finished["attachments"] {
 		t.Errorf("finished stages: %v", finished)
 	}
 	s, err := journal.OpenStore(journal.Options{Dir: "data", FS: fs})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer s.Close()
 	if s.ClusterID() == was.ClusterID() || s.NodeID() == was.NodeID() || s.ClusterID() != r.Cluster || s.NodeID() != r.Node || s.ClusterKey() != was.ClusterKey() {
 		t.Errorf("restored as node %s of cluster %s, was %s of %s", s.NodeID(), s.ClusterID(), was.NodeID(), was.ClusterID())
@@ -69,9 +59,7 @@ func TestRestored(t *testing.T) {
 		t.Errorf("%+v, %v", l, err)
 	}
 	f, size, err := s.OpenFile(shard7, conv.ID, hash)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	if text, err := io.ReadAll(f); err != nil || string(text) != picture || size != int64(len(picture)) {
 		t.Errorf("attachment %q, %v", text, err)

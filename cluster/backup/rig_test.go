@@ -45,9 +45,7 @@ func originWith(t *testing.T, shards uint16) *journal.Store {
 	o := journaltest.Options(vfs.NewMem())
 	o.Shards = shards
 	s, err := journal.OpenStore(o)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(func() { s.Close() })
 	if _, _, err := s.PutFile(shard7, conv.ID, bytes.NewReader([]byte(picture)), 0); err != nil {
 		t.Fatal(err)
@@ -61,15 +59,11 @@ func originWith(t *testing.T, shards uint16) *journal.Store {
 			b.Files = []journal.FileMark{{Hash: hash}}
 		}
 		payload, err := journal.EncodeBatch(b)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		e := journal.LogEntry{Index: 11 + n, Term: 5, Payload: payload}
 		entries, items = append(entries, e), append(items, journal.Committed{Shard: shard7, Entry: e})
 	}
-	if err := s.Write([]journal.LogWrite{{Shard: shard7, Entries: entries}}, true); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Write([]journal.LogWrite{{Shard: shard7, Entries: entries}}, true))
 	if _, err := s.Apply(items); err != nil {
 		t.Fatal(err)
 	}
@@ -80,15 +74,11 @@ func originWith(t *testing.T, shards uint16) *journal.Store {
 func write(t *testing.T, fs vfs.FS, s *journal.Store) (*backup.Writer, backup.Manifest) {
 	t.Helper()
 	w, err := backup.Create(fs, parent, name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	m := backup.Manifest{Began: made, Ended: made, Cluster: s.ClusterID().String(), Node: "a", NodeID: s.NodeID().String(), Version: "test"}
 	for shard := range s.Shards() {
 		c, err := w.Shard(shard, bytes.NewReader(snapshot(t, s, shard)))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		m.Shards = append(m.Shards, backup.Shard{Shard: shard, Index: c.Index, Term: c.Term, Node: "a"})
 		for _, f := range c.Files {
 			r, _, err := s.OpenFile(shard, f.Conv, f.Hash)
@@ -96,33 +86,23 @@ func write(t *testing.T, fs vfs.FS, s *journal.Store) (*backup.Writer, backup.Ma
 				w.Missing(shard, f)
 				continue
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err := errors.Join(w.Attachment(shard, f, r), r.Close()); err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
+			must(t, errors.Join(w.Attachment(shard, f, r), r.Close()))
 		}
 	}
-	if err := w.Key("gossip.key", []byte("thirty-two bytes of a secret key")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Key("gossip.key", []byte("thirty-two bytes of a secret key")))
 	return w, m
 }
 
 func snapshot(t *testing.T, s *journal.Store, shard uint16) []byte {
 	t.Helper()
 	p, err := s.Snapshot(shard)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	var b bytes.Buffer
 	if _, err := p.WriteTo(&b); err != nil {
 		t.Fatal(err)
 	}
-	if err := p.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, p.Close())
 	return b.Bytes()
 }
 
@@ -131,9 +111,7 @@ func whole(t *testing.T, fs vfs.FS) (dir string, s *journal.Store) {
 	t.Helper()
 	s = origin(t)
 	w, m := write(t, fs, s)
-	if err := w.Finish(m); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Finish(m))
 	return w.Dir(), s
 }
 
@@ -155,29 +133,19 @@ func change(t *testing.T, fs vfs.FS, name string, with func([]byte) []byte) {
 func get(t *testing.T, fs vfs.FS, name string) []byte {
 	t.Helper()
 	f, err := fs.Open(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	b, err := io.ReadAll(f)
-	if err := errors.Join(err, f.Close()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(err, f.Close()))
 	return b
 }
 
 func put(t *testing.T, fs vfs.FS, name string, b []byte) {
 	t.Helper()
-	if err := fs.MkdirAll(fs.PathDir(name), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	must(t, fs.MkdirAll(fs.PathDir(name), 0o700))
 	f, err := fs.Create(name, vfs.WriteCategoryUnspecified)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	_, err = f.Write(bytes.Clone(b)) // the callback may change its argument
-	if err := errors.Join(err, f.Close()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(err, f.Close()))
 }
 
 func target(fs vfs.FS) backup.Target {

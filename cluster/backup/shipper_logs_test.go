@@ -47,9 +47,7 @@ func TestLogOfADivergedClusterIsNotContinued(t *testing.T) {
 			s.want(shard, 0)
 		}
 		now, err := cutter.Take(t.Context(), nil, cut.Note{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		for name, other := range map[string]journal.Position{
 			"ahead":              {Index: now.At[2].Index + 1, Term: now.At[2].Term},
 			"same index":         {Index: now.At[2].Index, Term: now.At[2].Term - 1},

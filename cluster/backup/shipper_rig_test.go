@@ -81,13 +81,9 @@ func withShippers(t *testing.T, test func(t *testing.T, s *shipping)) {
 func (s *shipping) newKey() backup.Recipients {
 	//lint:ignore SA1019 existing backups have this kind of key
 	key, err := age.GenerateX25519Identity()
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	to, err := backup.ParseRecipients(key.Recipient().String())
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	s.keys = append(s.keys, key)
 	return to
 }
@@ -136,9 +132,7 @@ func (s *shipping) leader(shard uint16) int {
 
 func (s *shipping) moveLeader(shard uint16) {
 	from := s.leader(shard)
-	if err := s.nodes[from].host.Transfer(shard, s.nodes[(from+1)%len(s.nodes)].host.NodeID()); err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, s.nodes[from].host.Transfer(shard, s.nodes[(from+1)%len(s.nodes)].host.NodeID()))
 }
 
 // talk writes an event to shards on all nodes each second.
@@ -190,9 +184,7 @@ func (s *shipping) complete() backup.ShippedLog {
 			s.t.Fatalf("shard %d: entry %d follows %d", run.Shard, run.Entries[0].Index, at)
 		}
 		last[run.Shard] = run.End().Index
-		if err := run.Batches(func(b *journal.Batch) { seqs[b.Shard] += uint64(len(b.Events)) }); err != nil {
-			s.t.Fatal(err)
-		}
+		must(s.t, run.Batches(func(b *journal.Batch) { seqs[b.Shard] += uint64(len(b.Events)) }))
 	}
 	for shard, want := range s.written {
 		if seqs[shard] != want {
@@ -213,28 +205,20 @@ func (s *shipping) backUp() {
 		s.t.Fatalf("a backup is not needed: %v", err)
 	}
 	lock, err := backup.Acquire(ctx, s.Folder, time.Now, rand.Reader)
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	defer lock.Release()
 	w, err := lock.NewWriter(ctx, backup.ChunkOptions{Secret: []byte("secret")})
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	m, anchor := backup.Manifest{Began: time.Now().Add(s.skew), Ended: time.Now().Add(s.skew), Cluster: host.ClusterID().String()}, shipper.Anchor()
 	for shard := range host.Shards() {
 		m.Shards = append(m.Shards, backup.Shard{Shard: shard})
 	}
 	anchor.At = time.Now()
-	if err := errors.Join(w.Begin(m.Began, m.Cluster), w.Anchor(*anchor)); err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, errors.Join(w.Begin(m.Began, m.Cluster), w.Anchor(*anchor)))
 	if needed, err := shipper.NeedsBackup(ctx); !needed || err != nil {
 		s.t.Fatalf("an unfinished backup is enough: %v", err)
 	}
-	if err := w.Finish(m); err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, w.Finish(m))
 	if needed, err := shipper.NeedsBackup(ctx); needed || err != nil {
 		s.t.Fatalf("a backup is still needed: %v", err)
 	}

@@ -200,9 +200,7 @@ func (l *centreLog) recount(q *report.Query) []*report.Row {
 func TestAnswersNameTheShardsThatAreComplete(t *testing.T) {
 	var behind []uint16
 	x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: vfs.NewMem(), Now: time.Now, Config: func() *centre.Config { return config }, CatchUp: func(context.Context) []uint16 { return behind }})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer x.Close()
 	l := &centreLog{shard: 7, now: time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC), events: map[id.ID][]event.Event{}}
 	l.write(id.ID{0: 5}, customer, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: sales.Bytes()}}})
@@ -215,9 +213,7 @@ func TestAnswersNameTheShardsThatAreComplete(t *testing.T) {
 		}
 	}
 	want("not read", 0)
-	if err := x.Reset(l.shard, l); err != nil {
-		t.Fatal(err)
-	}
+	must(t, x.Reset(l.shard, l))
 	gone, leave := context.WithCancel(t.Context())
 	leave()
 	if a, err := x.Report(gone, q); !errors.Is(err, context.Canceled) {

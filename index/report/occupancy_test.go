@@ -202,9 +202,7 @@ func TestNoTimeCountsTwiceAfterAClockWasSetBack(t *testing.T) {
 	}
 	now := firstDay.Add(time.Hour)
 	x, _ := openOccupancy(t, vfs.NewMem(), config, func() time.Time { return now })
-	if err := x.Reset(1, l); err != nil {
-		t.Fatal(err)
-	}
+	must(t, x.Reset(1, l))
 	got, err := x.Report(t.Context(), &figures.Query{Metric: "occupancy", Viewer: supervisor.Bytes(), Shards: []uint32{1}, Bounds: []int64{0, now.UnixMilli()}})
 	if err != nil || len(got.Rows) != 1 || got.Rows[0].Of != 40*60_000 {
 		t.Errorf("got %v, %v; want 40 minutes", got, err)
