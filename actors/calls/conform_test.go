@@ -2,27 +2,20 @@ package calls_test
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
-	"net"
 	"reflect"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"parley/actors"
 	"parley/actors/calls"
-	"parley/cluster/detour/detourtest"
+	"parley/actors/internal/networks"
 	"parley/cluster/link"
-	"parley/cluster/link/keys"
 	"parley/cluster/link/linktest"
-	"parley/cluster/memnet"
 	"parley/engine/event"
 	"parley/engine/id"
 )
 
-// The same tests run over a network in memory, in a bubble, also between nodes that are connected only through a third one,
-// and over gRPC on loopback.
 func TestConformance(t *testing.T) {
 	for name, test := range map[string]func(*testing.T, linktest.Net){
 		"asked and answered":         askedAndAnswered,
@@ -41,54 +34,8 @@ func TestConformance(t *testing.T) {
 		"an older configuration":     behind,
 		"asked twice at most safely": onceOnly,
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Run("memnet", func(t *testing.T) { inMemory(t, test) })
-			t.Run("by a third node", func(t *testing.T) { byAThird(t, test) })
-			t.Run("link", func(t *testing.T) { onLoopback(t, test) })
-		})
+		t.Run(name, func(t *testing.T) { networks.Each(t, test) })
 	}
-}
-
-func inMemory(t *testing.T, test func(*testing.T, linktest.Net)) {
-	synctest.Test(t, func(t *testing.T) {
-		n := memnet.Run(memnet.Options{Seed: 1, Now: time.Now, Shape: memnet.Shape{Delay: 200 * time.Microsecond}})
-		t.Cleanup(n.Close)
-		test(t, linktest.Net{Join: func(_ *testing.T, node id.ID, o linktest.Options) linktest.Links {
-			return n.Join(node, memnet.Config{Addr: o.Addr, Handler: o.Handler, Lanes: o.Lanes})
-		}})
-	})
-}
-
-func byAThird(t *testing.T, test func(*testing.T, linktest.Net)) {
-	synctest.Test(t, func(t *testing.T) {
-		n := memnet.Run(memnet.Options{Seed: 1, Now: time.Now, Shape: memnet.Shape{Delay: 200 * time.Microsecond}})
-		t.Cleanup(n.Close)
-		test(t, detourtest.Net(t, n))
-	})
-}
-
-func onLoopback(t *testing.T, test func(*testing.T, linktest.Net)) {
-	a, err := keys.NewAuthority(id.ID{0xc1}, time.Now(), random())
-	if err != nil {
-		t.Fatal(err)
-	}
-	test(t, linktest.Net{Join: func(t *testing.T, node id.ID, o linktest.Options) linktest.Links {
-		k, err := a.Issue("node-"+node.String()[:2], time.Now(), 0, random())
-		if err != nil {
-			t.Fatal(err)
-		}
-		o.Addr = cmp.Or(o.Addr, "127.0.0.1:0")
-		socket, err := net.Listen("tcp", o.Addr)
-		if err != nil {
-			t.Fatal(err)
-		}
-		l, err := link.New(link.Options{Node: node, Keys: k, Now: time.Now, Rand: random(), Listener: socket, Handler: o.Handler, Lanes: o.Lanes,
-			BackoffMin: 5 * time.Millisecond, BackoffMax: 100 * time.Millisecond})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return l
-	}})
 }
 
 // pair are two nodes; the second leads shard 1.
@@ -411,7 +358,7 @@ func onceOnly(t *testing.T, net linktest.Net) {
 // the deadline has passed before the request starts.
 func TestFaultAbsoluteDeadline(t *testing.T) {
 	for _, fault := range []bool{false, true} {
-		inMemory(t, func(t *testing.T, net linktest.Net) {
+		networks.InMemory(t, func(t *testing.T, net linktest.Net) {
 			leader := map[uint16]id.ID{1: nodeID(2)}
 			change := func(o *calls.Options) { o.Faults.AbsoluteDeadline = fault }
 			a := join(t, net, 1, "", leader, change)
@@ -430,5 +377,5 @@ func TestFaultAbsoluteDeadline(t *testing.T) {
 
 // With a planted fault that ignores the run number, a late answer is taken for the new one.
 func TestFaultAnyRun(t *testing.T) {
-	inMemory(t, func(t *testing.T, net linktest.Net) { olderRun(t, net, true) })
+	networks.InMemory(t, func(t *testing.T, net linktest.Net) { olderRun(t, net, true) })
 }

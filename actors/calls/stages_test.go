@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/internal/networks"
 	"parley/actors/internal/threenodes"
 	"parley/actors/stages"
 	"parley/cluster/link/linktest"
@@ -79,7 +80,7 @@ func TestStagesAcrossNodes(t *testing.T) {
 }
 
 func TestStagesOfCallsThatTimeOut(t *testing.T) {
-	inMemory(t, func(t *testing.T, net linktest.Net) {
+	networks.InMemory(t, func(t *testing.T, net linktest.Net) {
 		leaders := map[uint16]id.ID{1: nodeID(2), 2: {}}
 		a, b := join(t, net, 1, "", leaders, nil), join(t, net, 2, "", leaders, nil)
 		connect(a, b)

@@ -5,9 +5,7 @@ import (
 	"time"
 
 	"parley/actors"
-	"parley/cluster/link/keys"
-	"parley/cluster/link/linktest"
-	"parley/engine/id"
+	"parley/actors/internal/networks"
 )
 
 // BenchmarkEvent measures the cost of one event from the publisher to the subscriber: on the leader's own node, and on another
@@ -17,11 +15,7 @@ func BenchmarkEvent(b *testing.B) {
 		b.Run(at, func(b *testing.B) {
 			l := &log{recorders: map[int]actors.Listener{}}
 			l.now.Store(&leadership{})
-			a, err := keys.NewAuthority(id.ID{0xc1}, time.Now(), random())
-			if err != nil {
-				b.Fatal(err)
-			}
-			net := linktest.Net{Join: func(_ *testing.T, node id.ID, o linktest.Options) linktest.Links { return onLoopback(b, a, node, o) }}
+			net := networks.Loopback(b)
 			leader, other := join(b, net, l, 1, ""), join(b, net, l, 2, "")
 			defer leader.end()
 			defer other.end()
