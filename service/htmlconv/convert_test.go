@@ -33,6 +33,8 @@ func TestConvert(t *testing.T) {
 			"1. Pack\n   - Box\n2. Send\n\nThen\n\n3.  Wait"},
 		{"Word for the web", "<div class=ListContainerWrapper><ul><li data-aria-level=1><p>a</ul></div>" +
 			"<div class=ListContainerWrapper><ul><li data-aria-level=2><p>b</ul></div>", "- a\n  - b"},
+		{"text before a list within a list", "<ul>a<ol><li>b</ol><li>c</ul>", "- a\n- b\n- c"},
+		{"text after a list that skips a level", "<ul><li>a<ul><li><ol><li>b</ol></ul>c</ul>", "- a\n  1. b\n  \n  c"},
 		{"Google Docs", "<b style='font-weight:normal'><ul><li><p><span style='font-weight:700'>a</span>" +
 			"<span style='font-weight:700'>b</span></p></li><ul><li><p>c</p></li></ul></ul></b>", "- **ab**\n  - c"},
 		{"a file of Google Docs", "<style>.c1{color:red;font-style:italic}</style><span class=c1>a</span>", "*a*"},

@@ -74,7 +74,7 @@ func closeSkippedLevels(root *html.Node) {
 		}
 		for is(dom.FirstChildElement(list), "ul", "ol") {
 			inner := dom.FirstChildElement(list)
-			if is(inner, list.Data) {
+			if is(inner, list.Data) || previousContent(inner) != nil {
 				pinNumbers(inner)
 				dom.UnwrapNode(inner)
 			} else { // within list, numbers would become bullets, or bullets numbers

@@ -120,7 +120,7 @@ func renderItem(ctx converter.Context, item *html.Node) []byte {
 		ctx.RenderNodes(ctx, &b, n)
 		part := b.Bytes()
 		start := attribute(n, "start")
-		if is(n, "ul", "ol") && (start == "" || start == "1") {
+		if len(part) > 0 && is(n, "ul", "ol") && (start == "" || start == "1") {
 			all = append(bytes.TrimRight(all, " \n"), '\n')
 			part = bytes.TrimLeft(part, "\n")
 		}
