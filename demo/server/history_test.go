@@ -42,7 +42,7 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	_, err = server.NewSite(o.Logger).Open(ctx, n, server.SiteOptions{History: true, Elapsed: func() time.Duration { return 0 }})
 	must(err)
 	// CatchUp does not wait for a shard that the reports have put off until the node had its configuration.
-	waiting, cancel := context.WithTimeout(ctx, time.Minute)
+	waiting, cancel := context.WithTimeout(ctx, 10*time.Minute) // the race detector slows indexing greatly
 	defer cancel()
 	for _, index := range []string{"reports", "search", "audit"} {
 		for len(n.Core().Feed.CatchUp(waiting, index)) > 0 {
