@@ -10,7 +10,7 @@ import (
 // The version and its commit. A plain build has the number of the next release and "-dev", whether or not the clone has tags. The
 // linker sets both for a release build (tools/release.sh).
 var (
-	version = "0.6.0-dev"
+	version = "0.7.0-dev"
 	commit  string
 )
 

@@ -12,8 +12,8 @@ import (
 
 // Version is the cluster version of this build: the newest kinds of events it may write. Code that needs a later version than 1 compares
 // Env.ClusterVersion with the number of the version that brought its events or fields: 2 agents' push subscriptions, 3 the rest of
-// release 0.2.0, 4 release 0.3.0, 5 release 0.4.0, 6 release 0.5.0, 7 what came after it.
-const Version = 7
+// release 0.2.0, 4 release 0.3.0, 5 release 0.4.0, 6 release 0.5.0, 7 release 0.6.0, 8 what came after it.
+const Version = 8
 
 // Input is one input to a decision: a client's command, an effect of another entity, the verdict on an own effect, or a wake-up.
 type Input struct {
