@@ -2,13 +2,14 @@ import { Suspense } from 'react';
 import { TranslateButton, useAssisted } from '../../assistant/lazyAssistant';
 import { DeleteQuestion } from '../../channels/lazyChannel';
 import { t } from '../../lists/locales';
-import { useLive } from '../../session/context';
+import { useLive, useLiveState } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import { allows } from '../../session/role';
 import { useCanForward } from '../../side/useCanForward';
 import { Confirm } from '../../ui/Confirm';
 import { Copy } from '../../ui/Copy';
 import { Icon } from '../../ui/Icon';
+import { deleteQuestion } from './deleteQuestion';
 import { type Line, translatable } from './timelineItems';
 
 /** How long authors can delete their messages (docs/internals/rules.md, F45). */
@@ -74,6 +75,8 @@ export function MessageActions({ line, conv }: { line: Line; conv: string }) {
 /** Deleting cannot be undone, so it has to be confirmed. */
 export function DeleteSheet({ conv, line }: { conv: string; line: Line }) {
   const live = useLive();
+  // The e-mail may leave while the question is open.
+  useLiveState((s) => s.lines.get(conv));
   const run = () =>
     void live.connection
       .call('delete_message', { conv, seq: line.seq })
@@ -104,7 +107,7 @@ export function DeleteSheet({ conv, line }: { conv: string; line: Line }) {
           <DeleteQuestion />
         </Suspense>
       ) : (
-        <p>{t('deleteMessageAsk')}</p>
+        <p>{t(deleteQuestion(line, live.thread(conv).events))}</p>
       )}
     </Confirm>
   );

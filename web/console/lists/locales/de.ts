@@ -125,6 +125,10 @@ export const words = {
   maskForGood: 'Endgültig schwärzen',
   deleteMessage: 'Nachricht löschen',
   deleteMessageAsk: 'Diese Nachricht für beide Seiten löschen? Das lässt sich nicht rückgängig machen.',
+  deleteMailedAsk:
+    'Diese Nachricht hier löschen? Die bereits gesendete E-Mail bleibt beim Kunden. Das lässt sich nicht rückgängig machen.',
+  deleteSideMailAsk:
+    'Diese Nachricht hier löschen? Absender und Empfänger behalten die E-Mail. Das lässt sich nicht rückgängig machen.',
   messageNotDeleted: 'Die Nachricht wurde nicht gelöscht',
   earlierMentions: 'Frühere Erwähnungen und Hinweise',
   thisConversation: 'Dieses Gespräch',

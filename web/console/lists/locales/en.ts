@@ -125,6 +125,9 @@ export const words = {
   maskForGood: 'Mask permanently',
   deleteMessage: 'Delete message',
   deleteMessageAsk: 'Delete this message for both sides? This cannot be undone.',
+  deleteMailedAsk:
+    'Delete this message here? The customer keeps the e-mail that has already been sent. This cannot be undone.',
+  deleteSideMailAsk: 'Delete this message here? Its sender and its recipients keep the e-mail. This cannot be undone.',
   messageNotDeleted: 'The message was not deleted',
   earlierMentions: 'Earlier mentions and notices',
   thisConversation: 'This conversation',

@@ -125,6 +125,10 @@ export const words = {
   maskForGood: 'Ocultar para siempre',
   deleteMessage: 'Eliminar mensaje',
   deleteMessageAsk: '¿Eliminar este mensaje para ambas partes? No se puede deshacer.',
+  deleteMailedAsk:
+    '¿Eliminar este mensaje aquí? El cliente conserva el correo que ya se ha enviado. No se puede deshacer.',
+  deleteSideMailAsk:
+    '¿Eliminar este mensaje aquí? El remitente y los destinatarios conservan el correo. No se puede deshacer.',
   messageNotDeleted: 'El mensaje no se ha eliminado',
   earlierMentions: 'Menciones y avisos anteriores',
   thisConversation: 'Esta conversación',

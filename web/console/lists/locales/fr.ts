@@ -125,6 +125,9 @@ export const words = {
   maskForGood: 'Masquer définitivement',
   deleteMessage: 'Supprimer le message',
   deleteMessageAsk: 'Supprimer ce message des deux côtés ? C’est irréversible.',
+  deleteMailedAsk: 'Supprimer ce message ici ? Le client garde l’e-mail déjà envoyé. C’est irréversible.',
+  deleteSideMailAsk:
+    'Supprimer ce message ici ? L’expéditeur et les destinataires gardent l’e-mail. C’est irréversible.',
   messageNotDeleted: 'Le message n’a pas été supprimé',
   earlierMentions: 'Mentions et avis précédents',
   thisConversation: 'Cette conversation',

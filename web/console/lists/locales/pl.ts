@@ -130,6 +130,8 @@ export const words = {
   maskForGood: 'Zamaskuj trwale',
   deleteMessage: 'Usuń wiadomość',
   deleteMessageAsk: 'Usunąć tę wiadomość po obu stronach? Tego nie można cofnąć.',
+  deleteMailedAsk: 'Usunąć tę wiadomość tutaj? Klient zachowa e-mail, który został już wysłany. Tego nie można cofnąć.',
+  deleteSideMailAsk: 'Usunąć tę wiadomość tutaj? Nadawca i odbiorcy zachowają e-mail. Tego nie można cofnąć.',
   messageNotDeleted: 'Wiadomość nie została usunięta',
   earlierMentions: 'Wcześniejsze wzmianki i powiadomienia',
   thisConversation: 'Ta rozmowa',
