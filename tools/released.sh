@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# tools/released.sh 0.5.0 records the fixtures of a release anew, in cmd/parley/testdata/released: data folder, backups, export, settings and
+# tools/released.sh 0.6.0 records the fixtures of a release anew, in cmd/parley/testdata/released: data folder, backups, export, settings and
 # traffic. The files are committed. Run this for a new release, or when a test needs something that they lack.
-# tools/released.sh 0.5.0 /path/parley only builds the program of the release.
+# tools/released.sh 0.6.0 /path/parley only builds the program of the release.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 release=${1:-}
@@ -11,7 +11,8 @@ case $release in # a new release is also added to releases in cmd/parley/release
 0.3.0) commit=0ff40f58 ;;
 0.4.0) commit=b8159da6 ;;
 0.5.0) commit=f8e4c910 ;;
-*) echo "usage: tools/released.sh 0.1.0|0.2.0|0.3.0|0.4.0|0.5.0 [PROGRAM]" >&2; exit 2 ;;
+0.6.0) commit=0dff5fbf ;;
+*) echo "usage: tools/released.sh 0.1.0|0.2.0|0.3.0|0.4.0|0.5.0|0.6.0 [PROGRAM]" >&2; exit 2 ;;
 esac
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

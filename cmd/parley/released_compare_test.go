@@ -53,6 +53,9 @@ func (c *releasedCentre) compare(t *testing.T, base string) {
 	for _, m := range c.Merges {
 		m.awaitRows(t, base, admin)
 	}
+	if c.Version7 != nil {
+		c.compareVersion7(t, base, admin)
+	}
 	if c.Keys != nil {
 		c.compareSecretKey(t, base)
 	}

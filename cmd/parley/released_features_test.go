@@ -164,7 +164,8 @@ func (c *releasedCentre) populateVersion3(t *testing.T, base string, marta *reco
 	call(ines, "resolve", map[string]any{"conv": hans.Conv})
 	call(ines, "delete", map[string]any{"conv": hans.Conv})
 	iris := begin("iris", "Forget my quokka")
-	call(ines, "erase", map[string]any{"contact": contact(iris)})
+	irisContact := contact(iris)
+	call(ines, "erase", map[string]any{"contact": irisContact})
 	kurt := begin("kurt", "Buy cheap watches")
 	call(ines, "ban", map[string]any{"contact": contact(kurt), "reason": "Spam"})
 	call(ines, "exported", map[string]any{"file": "volume.csv"})
@@ -189,7 +190,15 @@ func (c *releasedCentre) populateVersion3(t *testing.T, base string, marta *reco
 		{Cmd: "history", Body: map[string]any{"conv": hans.Conv}, Auth: hans.auth()},
 		{Cmd: "start", Body: map[string]any{"name": "kurt", "email": "kurt@nordlicht.example", "text": "Watches"}, Auth: kurt.auth()},
 	}...)
-	erased := releasedRead{Cmd: "erasures", Body: map[string]any{}, OK: map[string]any{"erasures": []any{map[string]any{"done": true}}}}
+	awaitErasure(t, base, admin, irisContact)
+}
+
+// awaitErasure waits until the receipt of a customer's erasure says that it is done.
+func awaitErasure(t *testing.T, base, admin string, contact any) {
+	erased := releasedRead{
+		Cmd: "erasures", Body: map[string]any{"contact": contact},
+		OK: map[string]any{"erasures": []any{map[string]any{"done": true}}},
+	}
 	erased.await(t, base, admin)
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"encoding/json"
 	"errors"
@@ -206,7 +207,11 @@ func (r *replay) step(one recorded) {
 
 func (r *replay) request(one recorded) {
 	r.t.Helper()
-	req, err := http.NewRequestWithContext(r.t.Context(), one.Method, r.base+string(r.present([]byte(one.Path))), bytes.NewReader(r.present(one.Body)))
+	body := expectedVersion.ReplaceAllFunc(r.present(one.Body), func(old []byte) []byte {
+		return []byte(cmp.Or(r.same[string(old)], string(old)))
+	})
+	url := r.base + string(r.present([]byte(one.Path)))
+	req, err := http.NewRequestWithContext(r.t.Context(), one.Method, url, bytes.NewReader(body))
 	do(r.t, err)
 	for name, value := range one.Header {
 		req.Header.Set(name, string(r.present([]byte(value))))
@@ -223,7 +228,14 @@ func (r *replay) request(one recorded) {
 		what := fmt.Sprint(one.Method, " ", made.ReplaceAllString(one.Path, "…"), " ", one.Status)
 		r.learn(what, one.Answer, answer)
 	}
+	if was, ok := at(decoded(one.Answer), "version").(float64); ok {
+		r.same[fmt.Sprint(`"expect":`, was)] = fmt.Sprint(`"expect":`, at(decoded(answer), "version"))
+	}
 }
+
+// expectedVersion matches the version of the configuration that a change expects. That of a replay is higher,
+// because greet has changed the configuration.
+var expectedVersion = regexp.MustCompile(`"expect":\d+`)
 
 func (r *replay) send(one recorded) {
 	r.t.Helper()

@@ -192,6 +192,9 @@ func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 	if r.clusterVersion >= 6 {
 		c.populateVersion6(t, base)
 	}
+	if r.clusterVersion >= 7 {
+		c.populateVersion7(t, base)
+	}
 	if r.clusterVersion >= 3 {
 		c.populateVersion3(t, base, marta)
 	}

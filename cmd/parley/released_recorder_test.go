@@ -58,6 +58,9 @@ func recordRuns(t *testing.T, of releasedProgram) {
 		if of.clusterVersion >= 6 {
 			recordCallsOfVersion6(t, r.URL, admin)
 		}
+		if of.clusterVersion >= 7 {
+			recordCallsOfVersion7(t, r.URL, admin)
+		}
 		r.write(of.file("calls.ndjson.gz"))
 	})
 }

@@ -28,7 +28,7 @@ type releasedProgram struct {
 }
 
 // releases are all releases, the oldest first.
-var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}, {"0.4.0", 5}, {"0.5.0", 6}}
+var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}, {"0.4.0", 5}, {"0.5.0", 6}, {"0.6.0", 7}}
 
 // file returns the path of one of the release's fixtures.
 func (r releasedProgram) file(name string) string {
@@ -109,6 +109,8 @@ type releasedCentre struct {
 	RecordedAt time.Time          `json:"recorded_at,omitzero"` // after the last write to the data folder
 	Merges     []*releasedMerge   `json:"merges,omitempty"`     // in the order in which they were made
 	ToolCalls  *releasedToolCalls `json:"tool_calls,omitempty"`
+
+	Version7 *releasedVersion7 `json:"version_7,omitempty"`
 }
 
 // releasedCustomer is a customer with one conversation.

@@ -71,25 +71,27 @@ func (c *releasedCentre) openToolCalls(t *testing.T, base, admin string) {
 		"id": assistantInbox, "name": "Orders", "style": "messaging", "queue": deskQueue, "anonymous": true,
 		"bot": open.Assistant,
 	})
-	propose := func(text string) *releasedToolCall {
-		v := &releasedToolCall{Visitor: client.Visitor(assistantInbox, client.NewSecret())}
-		v.Conv = call(v.Visitor, "start", map[string]any{"text": text})["conv"].(string)
-		awaitText(t, base, v.Visitor, "parley:tool:", v.Conv)
-		v.Call = at(v.lastStep(t, base, admin), "call")
-		for _, event := range readHistory(t, base, v.Visitor, v.Conv) {
-			if choices, ok := at(event, "body", "choices").([]any); ok {
-				v.Confirm = protocol.Chosen{Seq: uint64(at(event, "seq").(float64)), Value: at(choices[0], "value").(string)}
-			}
-		}
-		return v
-	}
-	open.Unconfirmed = propose("Please cancel order 1001")
-	open.Unapproved = propose("Please pay back order 1002")
+	open.Unconfirmed = proposeChange(t, base, admin, "Please cancel order 1001")
+	open.Unapproved = proposeChange(t, base, admin, "Please pay back order 1002")
 	open.Unapproved.confirm(t, base)
 	open.Unapproved.awaitState(t, base, admin, "awaiting_approval")
 	c.readHistory(t, base, admin, open.Unconfirmed.Conv)
 	c.readHistory(t, base, admin, open.Unapproved.Conv)
 	c.ToolCalls = open
+}
+
+// proposeChange begins a chat with the assistant, and waits until the customer is asked to confirm a change.
+func proposeChange(t *testing.T, base, admin, text string) *releasedToolCall {
+	v := &releasedToolCall{Visitor: client.Visitor(assistantInbox, client.NewSecret())}
+	v.Conv = restCaller(t, base)(v.Visitor, "start", map[string]any{"text": text})["conv"].(string)
+	awaitText(t, base, v.Visitor, "parley:tool:", v.Conv)
+	v.Call = at(v.lastStep(t, base, admin), "call")
+	for _, event := range readHistory(t, base, v.Visitor, v.Conv) {
+		if choices, ok := at(event, "body", "choices").([]any); ok {
+			v.Confirm = protocol.Chosen{Seq: uint64(at(event, "seq").(float64)), Value: at(choices[0], "value").(string)}
+		}
+	}
+	return v
 }
 
 func (v *releasedToolCall) confirm(t *testing.T, base string) {
