@@ -52,11 +52,8 @@ func rewriteBlocks(root *html.Node) {
 		case isLowered(n):
 			subscript.apply(n)
 		case is(n, "input") && attribute(n, "type") == "checkbox":
-			box := "☐ "
-			if _, checked := dom.GetAttribute(n, "checked"); checked {
-				box = "☑ "
-			}
-			dom.ReplaceNode(n, newText(box))
+			_, checked := dom.GetAttribute(n, "checked")
+			dom.ReplaceNode(n, newText(checkbox(checked)+" "))
 		}
 	}
 }

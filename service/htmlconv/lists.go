@@ -39,6 +39,7 @@ func rebuildLists(root *html.Node) {
 			dom.UnwrapNode(n)
 		}
 	}
+	labelChecklists(root)
 	closeSkippedLevels(root)
 	var open []openList
 	for _, n := range elements(root, "p", "ul", "ol") {
@@ -56,6 +57,30 @@ func rebuildLists(root *html.Node) {
 		}
 		dom.RemoveNode(place)
 	}
+}
+
+// labelChecklists gives the items of a checklist their boxes as labels. Google Docs draws each box as a picture,
+// whose description is its state.
+func labelChecklists(root *html.Node) {
+	for _, item := range elements(root, "li") {
+		if attribute(item, "role") != "checkbox" {
+			continue
+		}
+		picture := dom.FirstChildElement(item)
+		if is(picture, "img") && previousContent(picture) == nil {
+			dom.RemoveNode(picture)
+		}
+		if !isBlank(item) {
+			prependLabel(item, checkbox(attribute(item, "aria-checked") == "true"))
+		}
+	}
+}
+
+func checkbox(checked bool) string {
+	if checked {
+		return "☑"
+	}
+	return "☐"
 }
 
 // closeSkippedLevels moves up the lists that are nested below no text, because Markdown cannot skip

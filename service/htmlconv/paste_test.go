@@ -38,6 +38,7 @@ func TestReadersSeeWhatWasPasted(t *testing.T) {
 		{"tracked", "<p>Return within 14 days.</p>", "tracked_change 2 60"},
 		{"one-step", `<ol><li>Open the lid.</li></ol><p>Wait.</p><ol start="2"><li>Press it.</li></ol>` +
 			"<ul><li>Only one</li></ul>", ""},
+		{"checklist", "<ul><li><del>☑ Print the label</del></li><li>☐ Pack the box</li></ul>$", ""},
 		{"word-picture", "<p>Press this:</p>$", ""},
 	} {
 		t.Run(c.file, func(t *testing.T) {
