@@ -31,7 +31,7 @@ var (
 	linkDefinition = regexp.MustCompile(
 		`^\[[^\]]+\]:[ \t]*(?:<[^>]*>|\S+|\{\{.*)(?: +["'(].*)?\s*$`)
 	tightHeading = regexp.MustCompile(`^(#{2,6})\pL`)
-	unknownLine  = regexp.MustCompile(`^(?:!!!|\?\?\?\+? *\w|===[!+]* +\S|:::|::\w|-+8<-)`)
+	unknownLine  = regexp.MustCompile(`^(?:!!!|\?\?\?\+? *\w|===[!+]* +\S|:::|::\w|-+8<-|<<< )`)
 )
 
 // readBlockMark converts a line that is a mark as a whole, and reports whether it is one.

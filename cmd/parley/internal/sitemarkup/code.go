@@ -76,7 +76,32 @@ func (c *converter) fencedCode(m []string, indent int) {
 		if isFence && indentOf(line) < 4 {
 			return
 		}
-		c.writeLine(c.code(line))
+		c.codeLine(line)
+	}
+}
+
+// These marks of VitePress and Docusaurus only emphasise lines of code.
+const (
+	vitepressHighlight  = `\[!code (?:highlight|hl|focus|word:[^\]]+?)(?::\d+)?\]`
+	docusaurusHighlight = `highlight-(?:next-line|start|end)`
+)
+
+var (
+	highlightComment = regexp.MustCompile(`\s*(?://|#|--|;+|%+|\{?/\*|<!--)\s*` +
+		`(?:(?:` + vitepressHighlight + `|` + docusaurusHighlight + `)\s*)+(?:\*/\}?|-->)?\s*$`)
+	highlightInComment = regexp.MustCompile(` ?` + vitepressHighlight)
+	// lineMark matches the other marks of VitePress, which say that a line is added, removed or wrong.
+	lineMark = regexp.MustCompile(`\[!code [^\]]+\]`)
+)
+
+// codeLine writes a line of fenced code without the comments that highlight it.
+func (c *converter) codeLine(line string) {
+	shown := highlightInComment.ReplaceAllString(highlightComment.ReplaceAllString(line, ""), "")
+	if lineMark.MatchString(shown) {
+		c.report(lineMark.FindString(shown))
+	}
+	if shown == line || !isBlank(shown) {
+		c.writeLine(c.code(shown))
 	}
 }
 

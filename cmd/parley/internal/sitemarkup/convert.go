@@ -1,4 +1,4 @@
-// Package sitemarkup rewrites the Markdown of Docusaurus, GitBook, Hugo and MkDocs as CommonMark
+// Package sitemarkup rewrites the Markdown of Docusaurus, GitBook, Hugo, MkDocs and VitePress as CommonMark
 // with HTML. It leaves out comments, keeps code as it is, and lists the marks that it does not
 // know. DESIGN.md has the reasons.
 package sitemarkup

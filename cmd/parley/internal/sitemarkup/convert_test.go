@@ -100,10 +100,19 @@ func TestUnknownMarksAreNamedWithTheirLine(t *testing.T) {
 		"<img src={a.b} />", "<p hidden>a</p>", "a{.hidden}", "[a]({{ b }})", "[a][missing]",
 		"[`a` b][missing]", "a[^no-note]", `a\*\*.\*\*`,
 		"[[Other page]]", "**no end", "a :no_such_emoji:", "```", "    {% hint %}",
-		`<Tabs><TabItem label={name}>`, `<img alt="{{ a }}" src="a.png">`,
+		`<Tabs><TabItem label={name}>`, "<<< @/snippets/a.js", `<img alt="{{ a }}" src="a.png">`,
 	} {
 		_, unknown := convert(t, "", "<!--\n-->\n`{{ a }}`\n\n"+mark+"\n\nb")
 		if len(unknown) == 0 || unknown[0].Line != 5 {
+			t.Errorf("%s: got %v", mark, unknown)
+		}
+	}
+}
+
+func TestMarksThatChangeTheMeaningOfCodeAreNamed(t *testing.T) {
+	for _, mark := range []string{"[!code --]", "[!code ++]", "[!code error]"} {
+		_, unknown := convert(t, "", "```\na\nb // "+mark+"\n```")
+		if len(unknown) != 1 || unknown[0] != (sitemarkup.Mark{Line: 3, Text: mark}) {
 			t.Errorf("%s: got %v", mark, unknown)
 		}
 	}

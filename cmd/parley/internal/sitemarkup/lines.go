@@ -102,6 +102,9 @@ func (c *converter) openBlocks(line string) (rest string, indent int) {
 	}
 }
 
+// itemIndent is the indentation that continues a list item in MkDocs, however wide its number is.
+const itemIndent = 4
+
 // blockFor returns the block that the mark at the start of a text opens, or nil.
 func blockFor(text string, indent int) (b *block, mark string) {
 	item := listMarker.FindStringSubmatch(text)
@@ -114,6 +117,9 @@ func blockFor(text string, indent int) (b *block, mark string) {
 		if len(item[0]) > len(b.marker) {
 			b.indent = indent + len(item[0])
 			b.slack = len(item[0]) - len(b.marker)
+		}
+		if indent < itemIndent {
+			b.slack = max(b.slack, b.indent-itemIndent)
 		}
 		return b, item[0]
 	case footnote.MatchString(text):
