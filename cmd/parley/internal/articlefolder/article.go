@@ -118,14 +118,15 @@ func (c *conversion) include(name string) (string, bool) {
 
 func (c *conversion) complete(matter frontMatter, converted htmlconv.Result) {
 	a := &c.article
-	name := nameOf(c.file)
+	language, page := c.folder.languageOf(c.file)
+	name := nameOf(page)
 	// Editors that export a file write its name as the title.
 	if strings.TrimSuffix(converted.Title, ".md") == name && orderPrefix.MatchString(name) {
 		converted.Title = ""
 	}
 	a.Title = cmp.Or(a.Title, converted.Title, readable(name))
 	a.Text = converted.Text
-	a.Language = cmp.Or(matter.Language, matter.Lang, converted.Language)
+	a.Language = cmp.Or(matter.Language, matter.Lang, converted.Language, language)
 	a.State = strings.ToLower(matter.State)
 	if isDraft(matter) {
 		a.Withheld = true // the author expects a draft, so it is no problem

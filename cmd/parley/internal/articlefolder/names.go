@@ -36,9 +36,11 @@ func readable(name string) string {
 	return string(unicode.ToTitle(first)) + name[size:]
 }
 
-// categoryOf names the subfolders of a file. Categories are flat, so their names are joined.
+// categoryOf names the subfolders of a file, except those of its language.
+// Categories are flat, so their names are joined.
 func (f *Folder) categoryOf(file string) string {
-	dir := path.Dir(file)
+	_, page := f.languageOf(file)
+	dir := path.Dir(page)
 	if f.isBundle(file) {
 		dir = path.Dir(dir)
 	}

@@ -49,6 +49,10 @@ func (c *conversion) storePicture(src string) (_ string, err error) {
 // readPicture looks for a picture in the folder, and then among the public files of its site.
 func (c *conversion) readPicture(src string) ([]byte, error) {
 	files := c.candidates(src)
+	for dir := c.file; dir != "."; { // any folder above the page may be the root of a site
+		dir = path.Dir(dir)
+		files = append(files, path.Join(dir, "public", pathOf(src)))
+	}
 	for _, file := range files {
 		for _, ending := range []string{"", ".png", ".jpg", ".jpeg", ".webp"} { // Hugo needs none
 			if c.folder.find(file+ending) != "" {
@@ -62,7 +66,7 @@ func (c *conversion) readPicture(src string) ([]byte, error) {
 	for _, file := range []string{
 		path.Join(site.folder, files[0]), address, path.Join("static", address),
 		path.Join("assets", address), path.Join("website/static", address),
-		path.Join("static", belowBase),
+		path.Join("public", address), path.Join("static", belowBase),
 	} {
 		if site.isPublic(file) {
 			return readFile(site.root, file, protocol.MaxPictureBytes)

@@ -103,7 +103,7 @@ func (c *conversion) candidates(address string) []string {
 	for dir := path.Dir(c.file); absolute && dir != "."; dir = path.Dir(dir) {
 		all = append(all, path.Join(dir, address))
 	}
-	for _, name := range []string{c.folder.site.name, "docs"} {
+	for _, name := range []string{path.Base(c.folder.site.dir), "docs"} {
 		_, below, found := strings.Cut("/"+address+"/", "/"+name+"/")
 		if found {
 			all = append(all, path.Join(".", below))

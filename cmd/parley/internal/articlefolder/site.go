@@ -15,6 +15,7 @@ const (
 	hugo       = "Hugo"
 	mkdocs     = "MkDocs"
 	gitbook    = "GitBook"
+	vitepress  = "VitePress"
 )
 
 var configurations = []struct{ generator, files string }{
@@ -23,6 +24,7 @@ var configurations = []struct{ generator, files string }{
 	{mkdocs, "mkdocs.yml mkdocs.yaml"},
 	{hugo, "hugo.toml hugo.yaml hugo.yml hugo.json config/_default archetypes layouts/shortcodes"},
 	{gitbook, ".gitbook"},
+	{vitepress, ".vitepress"},
 }
 
 // contentFolder matches the folders in which generators expect pages.
@@ -32,8 +34,10 @@ var contentFolder = regexp.MustCompile(`^(docs|content[^/]*|versioned_docs|i18n|
 type site struct {
 	root      *os.Root // nil if there is none
 	folder    string   // the path of the imported folder in it
-	name      string   // of the imported folder
+	dir       string   // the absolute path of the imported folder, with forward slashes
 	generator string   // "" if it is not known
+
+	languages map[string]bool // that its configuration names
 }
 
 // openSite looks for the nearest folder that has a generator's configuration, or "static" beside
@@ -41,7 +45,7 @@ type site struct {
 func openSite(dir string) *site {
 	const maxLevels = 6
 	dir, _ = filepath.Abs(dir) // without it, no site is found
-	s := &site{folder: ".", name: filepath.Base(dir)}
+	s := &site{folder: ".", dir: filepath.ToSlash(dir)}
 	for range maxLevels {
 		has := func(file string) bool {
 			_, err := os.Stat(filepath.Join(dir, file))
@@ -57,6 +61,7 @@ func openSite(dir string) *site {
 		}
 		if s.generator != "" || has("static") && contentFolder.MatchString(s.folder) {
 			s.root, _ = os.OpenRoot(dir) // the import works without the site
+			s.languages = s.readLanguages()
 			return s
 		}
 		if has(".git") {
@@ -65,7 +70,7 @@ func openSite(dir string) *site {
 		s.folder = path.Join(filepath.Base(dir), s.folder)
 		dir = filepath.Dir(dir)
 	}
-	return &site{folder: ".", name: s.name}
+	return &site{folder: ".", dir: s.dir}
 }
 
 func (s *site) close() error {
@@ -75,7 +80,7 @@ func (s *site) close() error {
 	return s.root.Close()
 }
 
-var publicFolder = regexp.MustCompile(`^((website/)?static|assets|\.gitbook/assets)/`)
+var publicFolder = regexp.MustCompile(`^((website/)?static|public|assets|\.gitbook/assets)/`)
 
 // isPublic reports whether a file is in a folder that the site serves to everybody.
 func (s *site) isPublic(file string) bool {
@@ -91,6 +96,9 @@ var machinery = regexp.MustCompile(
 
 // isMachinery reports whether a file of the imported folder is a template or a generated copy.
 func (s *site) isMachinery(file string) bool {
+	if s.generator == vitepress { // its pages are beside its configuration, in folders of any name
+		return s.folder == "." && strings.HasPrefix(file, "public/")
+	}
 	return s.folder == "." && s.generator != "" && s.generator != gitbook &&
 		machinery.MatchString(file)
 }

@@ -59,6 +59,9 @@ func describe(t *testing.T, dir string) (lines string) {
 		for _, file := range f.Articles {
 			a, err := f.Convert(file, addresses)
 			must(t, err)
+			if a.Language != "" {
+				lines += "(" + a.Language + ") "
+			}
 			if a.Category != nil {
 				lines += *a.Category + " > "
 			}
