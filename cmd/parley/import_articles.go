@@ -11,11 +11,12 @@ import (
 // importArticlesCmd is `parley import articles`.
 type importArticlesCmd struct {
 	importFlags
-	Folder   string `arg:"" help:"The folder. Its subfolders become categories."`
-	Inbox    string `help:"The inbox whose customers read the articles. By default, all do." placeholder:"NAME"`
-	Language string `help:"Language of the files that name none, such as de or pt-BR." placeholder:"TAG"`
-	State    string `help:"State of new articles: published, internal or draft." enum:"published,internal,draft" default:"published"`
-	Update   bool   `help:"Replace the text of articles that differ, and unpublish hidden ones."`
+	Folder   string  `arg:"" help:"The folder. Its subfolders become categories."`
+	Inbox    string  `help:"The inbox whose customers read the articles. By default, all do." placeholder:"NAME"`
+	Language string  `help:"Language of the files that name none, such as de or pt-BR." placeholder:"TAG"`
+	State    *string `help:"State of new articles: draft (default), internal or published." enum:"draft,internal,published"`
+	Update   bool    `help:"Replace the text of articles that differ, and unpublish hidden ones."`
+	Publish  bool    `help:"Publish the drafts of the folder, except those that their files hide."`
 }
 
 func (c *importArticlesCmd) Run(ctx context.Context, s streams) error {
@@ -27,8 +28,11 @@ func (c *importArticlesCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	o := moving.ArticleOptions{
-		Inbox: c.Inbox, Language: locale.Normalize(c.Language), State: c.State,
-		PublicURL: public, Update: c.Update, DryRun: c.DryRun,
+		Inbox: c.Inbox, Language: locale.Normalize(c.Language), PublicURL: public,
+		Update: c.Update, Publish: c.Publish, DryRun: c.DryRun,
+	}
+	if c.State != nil {
+		o.State = *c.State
 	}
 	return c.runImport(ctx, s, func(to *moving.Centre, summary *moving.Summary) error {
 		return moving.ImportArticles(ctx, c.Folder, to, o, summary)

@@ -16,11 +16,13 @@ import (
 
 // ArticleOptions are those of ImportArticles.
 type ArticleOptions struct {
-	Inbox           string // name or id; "" = all
-	Language, State string // of the files that name none
-	PublicURL       string // of the centre, for links between articles
-	Update          bool   // replace the text of an article that differs from its file
-	DryRun          bool
+	Inbox     string // name or id; "" = all
+	Language  string // of the files that name none
+	State     string // of new articles whose files name none; "" = draft
+	PublicURL string // of the centre, for links between articles
+	Update    bool   // replace the text of an article that differs from its file
+	Publish   bool   // publish the drafts whose files name no other state
+	DryRun    bool
 }
 
 // articleFile is a file and the article that stands for it.
@@ -157,7 +159,6 @@ func (x *articleImport) convert(f *articleFile, addresses articlefolder.Addresse
 	}
 	a.Inbox = x.inboxID
 	a.Language = cmp.Or(locale.Normalize(a.Language), a.Language, x.options.Language)
-	a.State = cmp.Or(a.State, x.options.State)
 	f.Article = a
 	return x.err == nil
 }
@@ -206,10 +207,11 @@ func (x *articleImport) create(f *articleFile) {
 	}
 	a := f.Article.Article
 	a.Category = x.categoryID(a.Category)
+	a.State = cmp.Or(a.State, x.options.State, protocol.ArticleDraft)
 	if article := x.save(f, protocol.PutArticle{Article: a}); article != "" {
 		f.saved, f.created = &protocol.ArticleRow{ID: article, Article: a}, true
 		x.summary.count("articles", protocol.ImportCreated, 1)
-		if f.Withheld {
+		if a.State == protocol.ArticleDraft && !x.publishes(f) {
 			x.summary.count("drafts", protocol.ImportCreated, 1)
 		}
 	}

@@ -28,7 +28,7 @@ func TestImportOfAFolder(t *testing.T) {
 			t.Helper()
 			var out strings.Builder
 			s := moving.NewSummary(&out)
-			o.Inbox, o.PublicURL = "shop", r.URL
+			o.Inbox, o.State, o.PublicURL = "shop", "published", r.URL
 			must(t, moving.ImportArticles(t.Context(), dir, &r.Centre, o, s))
 			has(t, out.String()+s.String(), printed...)
 			return out.String()

@@ -1,42 +1,47 @@
 package moving
 
 import (
+	"cmp"
+
 	"parley/cmd/parley/internal/articlefolder"
 	"parley/gateway/protocol"
 )
 
-// update gives an article the text of its file with all links.
+// update gives an article the text of its file with all links, and the state that the file asks for.
 func (x *articleImport) update(f *articleFile) {
-	lacksOnlyLinks := f.saved.Text == f.Text
+	mayReplace := x.options.Update || f.saved.Text == f.Text // then the article lacks at most its links
 	addresses := articlefolder.Addresses{Picture: x.storePicture, Article: x.linker(f)}
 	if f.Linked && !x.convert(f, addresses) {
 		return
 	}
 	a := protocol.Article{Title: f.Title, Text: f.Text, Language: f.Language, Inbox: f.Inbox}
-	published := f.saved.State == protocol.ArticlePublished
+	named := cmp.Or(f.State, x.options.State)
 	write := false
 	switch {
-	case published && f.Withheld && (x.options.Update || f.created):
-		x.summary.problem("%s: the article %.60q was published, and becomes a draft",
-			f.path, f.Title)
-		a.State = protocol.ArticleDraft
+	case f.restricts() && (x.options.Update || f.created):
+		x.summary.problem("%s: the article %.60q was %s, and becomes %s",
+			f.path, f.Title, f.saved.State, stateWords[f.State])
+		a.State = f.State
 		write = true
-	case published && f.Withheld:
-		x.summary.problem("%s: the article %.60q is still published; --update makes it a draft",
-			f.path, f.Title)
-	case published && f.State != "" && f.State != f.saved.State:
-		x.summary.problem("%s: its state is %s, so it does not replace the published article",
-			f.path, f.State)
+	case f.restricts():
+		x.summary.problem("%s: the article %.60q is still %s; --update makes it %s",
+			f.path, f.Title, f.saved.State, stateWords[f.State])
 	case f.saved.Text == f.Text:
-	case !lacksOnlyLinks && !x.options.Update:
-		x.summary.problem("%s: the article %.60q has another text; --update replaces it",
-			f.path, f.Title)
+	case f.saved.State == protocol.ArticlePublished && named != "" && named != f.saved.State:
+		x.summary.problem("%s: its state is %s, so it does not replace the published article", f.path, named)
+	case !mayReplace:
+		x.summary.problem("%s: the article %.60q has another text; --update replaces it", f.path, f.Title)
 	default:
 		write = true
-		if f.saved.State == protocol.ArticleDraft && f.State == protocol.ArticlePublished {
-			x.summary.problem("%s: the article %.60q stays a draft; publish it in the console",
-				f.path, f.Title)
-		}
+	}
+	switch {
+	case x.publishes(f) && !write && f.saved.Text != f.Text: // the stored text may be that of a hidden page
+		x.summary.problem("%s: the article %.60q stays a draft, because its text differs", f.path, f.Title)
+	case x.publishes(f):
+		a.State = protocol.ArticlePublished
+		write = true
+	case f.saved.State == protocol.ArticleDraft && named == protocol.ArticlePublished:
+		x.summary.problem("%s: the article %.60q stays a draft; --publish publishes it", f.path, f.Title)
 	}
 	outcome := protocol.ImportUnchanged
 	if write {
@@ -49,6 +54,24 @@ func (x *articleImport) update(f *articleFile) {
 	if !f.created {
 		x.summary.count("articles", outcome, 1)
 	}
+}
+
+// stateWords has the states to which a file can restrict its article, as a sentence names them.
+var stateWords = map[string]string{protocol.ArticleDraft: "a draft", protocol.ArticleInternal: "internal"}
+
+// restricts reports whether a file has a state with fewer readers than its article has. The state of the options
+// does not count, because it is for new articles. A page that its site only hides from the public can stay internal.
+func (f *articleFile) restricts() bool {
+	if f.saved.State == protocol.ArticleInternal {
+		return f.State == protocol.ArticleDraft && !f.Withheld
+	}
+	return f.saved.State == protocol.ArticlePublished && stateWords[f.State] != ""
+}
+
+// publishes reports whether the article of a file is a draft that this import publishes.
+func (x *articleImport) publishes(f *articleFile) bool {
+	allowed := f.State == "" || f.State == protocol.ArticlePublished
+	return x.options.Publish && allowed && f.saved.State == protocol.ArticleDraft
 }
 
 // linker returns the function that gives the links of a file their addresses.

@@ -1,6 +1,7 @@
 package moving_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -50,6 +51,64 @@ func TestAPublishedPageThatBecomesADraft(t *testing.T) {
 	})
 }
 
+func TestImportedArticlesAreDraftsUntilTheyArePublished(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		files := map[string]string{
+			"a.md": "[b](b.md)", "b.md": "b", "c.md": "---\nhidden: true\n---\nc",
+			"d.md": "---\nstate: draft\n---\nd", "e.md": "---\nstate: internal\n---\ne",
+		}
+		has(t, r.importFiles(moving.ArticleOptions{}, files), "drafts: 4 created")
+		out := r.importFiles(moving.ArticleOptions{Update: true, State: "published"}, files)
+		has(t, out, `"A" stays a draft; --publish publishes it`)
+		r.importFiles(moving.ArticleOptions{Publish: true, DryRun: true}, files)
+		equal(t, r.articleStates(), "A draft, B draft, C draft, D draft, E internal")
+
+		files["b.md"], files["f.md"] = "Not reviewed", "[b](b.md)"
+		out = r.importFiles(moving.ArticleOptions{Publish: true}, files)
+		has(t, out, "1 created", "1 updated", `"B" stays a draft, because its text differs`)
+		lacks(t, out, "drafts:")
+		equal(t, r.articleStates(), "A published, B draft, C draft, D draft, E internal, F published")
+
+		files["b.md"] = "Reviewed"
+		r.importFiles(moving.ArticleOptions{Update: true, Publish: true}, files)
+		files["b.md"] = "Not reviewed"
+		const published = "A published, B published, C draft, D draft, E internal, F published"
+		equal(t, r.articleStates(), published)
+
+		// A text that is imported as internal does not become public through an article with its title.
+		has(t, r.importFiles(moving.ArticleOptions{Update: true, State: "internal"}, files), "does not replace")
+		lacks(t, r.exported(), "Not reviewed")
+
+		has(t, r.importFiles(moving.ArticleOptions{Update: true}, files), "1 updated")
+		has(t, r.exported(), "Not reviewed")
+		equal(t, r.articleStates(), published)
+	})
+}
+
+func TestTheStateOfAFileOnlyRestrictsItsArticle(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		states := []string{"draft", "internal", "published"} // the fewest readers first
+		before, after := map[string]string{}, map[string]string{}
+		var want []string
+		for i, was := range states {
+			for j, is := range states {
+				title := fmt.Sprintf("A%d%d", i, j)
+				before[title+".md"] = "---\nstate: " + was + "\n---\na"
+				after[title+".md"] = "---\nstate: " + is + "\n---\na"
+				want = append(want, title+" "+states[min(i, j)])
+			}
+		}
+		r.importFiles(moving.ArticleOptions{}, before)
+		created := r.articleStates()
+		has(t, r.importFiles(moving.ArticleOptions{}, after), `"A21" is still published; --update makes it internal`)
+		equal(t, r.articleStates(), created)
+		has(t, r.importFiles(moving.ArticleOptions{Update: true}, after), `"A10" was internal, and becomes a draft`)
+		equal(t, r.articleStates(), strings.Join(want, ", "))
+	})
+}
+
 func TestLinksThatMakeAPageTooLongAreKept(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
@@ -59,7 +118,7 @@ func TestLinksThatMakeAPageTooLongAreKept(t *testing.T) {
 			"terms.md": strings.Repeat("word ", 5000) + "[Part](order.md)",
 		}
 		for _, dry := range []bool{true, false} {
-			out := r.importFiles(moving.ArticleOptions{DryRun: dry}, files)
+			out := r.importFiles(moving.ArticleOptions{State: "published", DryRun: dry}, files)
 			has(t, out, "articles: 3 created, 1 refused", "becomes 2 articles",
 				"terms.md: it has 25004")
 		}

@@ -101,7 +101,7 @@ func TestTheShopsAssistantIsMeasuredWithARealModel(t *testing.T) {
 		must(t, err)
 		return out
 	}
-	parley("import", "articles", shopExample+"/articles")
+	parley("import", "articles", shopExample+"/articles", "--publish")
 	var report assistantbench.Report
 	must(t, json.Unmarshal(parley("bench", "assistant", "--questions", shopExample+"/questions.csv",
 		"--inbox", fixture.Inbox, "--missed", "--json", "-"), &report))
