@@ -16,6 +16,9 @@ import (
 // MaxUndo is the longest time for which a resolution can be undone.
 const MaxUndo = time.Minute
 
+// undoTimeSince is the cluster version from which a resolution records how long it could be undone.
+const undoTimeSince = 8
+
 // resolve ends the work on a conversation (T13). The owner may do so, and supervisors also while it waits. With a delay it takes
 // effect later: until then reopen undoes it, and so does a message of the customer.
 //
@@ -40,7 +43,11 @@ func (d *draft) resolve(who *centre.Agent, c *conv.Resolve) error {
 			if d.unattendedN != 0 { // no other agent is needed; if it is undone, there is the whole time for a reply
 				d.emit(&conv.Event{Body: &conv.Event_Unattended{Unattended: &conv.Unattended{Until: d.replyBy(d.queue)}}})
 			}
-			d.emit(&conv.Event{Body: &conv.Event_ResolveScheduled{ResolveScheduled: &conv.ResolveScheduled{At: d.after(after)}}})
+			scheduled := &conv.ResolveScheduled{At: d.after(after)}
+			if d.env.ClusterVersion >= undoTimeSince {
+				scheduled.RequestedAt = d.now()
+			}
+			d.emit(&conv.Event{Body: &conv.Event_ResolveScheduled{ResolveScheduled: scheduled}})
 		}
 		d.out.Reply = &conv.Reply{Seq: d.seq, At: d.now(), ResolveAt: d.resolveAt}
 		return nil
@@ -87,6 +94,9 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 	d.finished = true
 	survey := d.offersSurvey() && !d.surveyTooSoon()
 	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue}
+	if d.resolveRequestedAt != 0 {
+		resolved.UndoMs = max(0, d.now()-d.resolveRequestedAt)
+	}
 	if after > 0 && !d.muted {
 		resolved.CloseAt = d.after(after)
 	}

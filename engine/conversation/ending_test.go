@@ -94,6 +94,48 @@ func TestT13UndoResolve(t *testing.T) {
 	})
 }
 
+// A conversation ends when its agent resolves it, whatever makes the resolution take effect.
+func TestTheTimeForUndoingIsNotPartOfAConversation(t *testing.T) {
+	for _, tt := range []struct {
+		name string
+		then func(k *talk)
+		want time.Duration // from the first request to the end
+	}{
+		{"the time passes", func(k *talk) { k.advance(6 * time.Second) }, 0},
+		{"the agent leaves", func(k *talk) { k.do(fromAgent, agentGone(r1)) }, 0},
+		{"the agent resolves it at once", func(k *talk) { k.do(event.Agent(ana), resolve) }, 0},
+		{"it is undone", func(k *talk) {
+			k.do(event.Agent(ana), reopen)
+			k.do(event.Agent(ana), resolve)
+		}, 4 * time.Second},
+		{"the customer writes", func(k *talk) {
+			k.do(customer, say("One more thing"))
+			k.do(event.Agent(ana), resolve)
+		}, 4 * time.Second},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			k := opened(t, centre.Style_LIVE)
+			k.advance(time.Minute)
+			requested := k.now
+			k.do(event.Agent(ana), undoable)
+			k.advance(4 * time.Second)
+			tt.then(k)
+			if got := time.UnixMilli(k.s.View().EndedAt).Sub(requested); got != tt.want {
+				t.Errorf("it ended %s after the request, want %s", got, tt.want)
+			}
+		})
+	}
+	t.Run("older cluster", func(t *testing.T) {
+		k := opened(t, centre.Style_LIVE)
+		k.version = 7
+		k.do(event.Agent(ana), undoable)
+		k.advance(10 * time.Second)
+		if got := k.s.View().EndedAt; got != k.now.UnixMilli() {
+			t.Errorf("it ended at %d, but older nodes say %d", got, k.now.UnixMilli())
+		}
+	})
+}
+
 func TestT13LiveClosesAtOnce(t *testing.T) {
 	k := opened(t, centre.Style_LIVE)
 	k.do(event.Agent(sue), resolve)

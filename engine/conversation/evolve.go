@@ -149,7 +149,7 @@ func (c *core) applyUnattended(b *conv.Unattended) {
 }
 
 func (c *core) applyResolveScheduled(b *conv.ResolveScheduled, e *event.Event) {
-	c.resolveAt, c.resolver = b.At, e.By.ID
+	c.resolveAt, c.resolver, c.resolveRequestedAt = b.At, e.By.ID, b.RequestedAt
 }
 
 func (c *core) applyResolveCancelled() { c.staysOpen() }
@@ -183,7 +183,7 @@ func (c *core) applyResolved(b *conv.Resolved, at int64) {
 	c.status, c.reason, c.survey = conv.Status_RESOLVED, b.By, b.Survey
 	c.closeAt = b.CloseAt
 	if !b.Unmerged {
-		c.endedAt = at
+		c.endedAt = at - min(b.UndoMs, max(0, at-c.startedAt))
 	}
 }
 
@@ -409,7 +409,7 @@ func (c *core) stop() {
 }
 
 // staysOpen cancels a resolution that has not taken effect.
-func (c *core) staysOpen() { c.resolveAt, c.resolver = 0, id.ID{} }
+func (c *core) staysOpen() { c.resolveAt, c.resolver, c.resolveRequestedAt = 0, id.ID{}, 0 }
 
 func (c *core) dropOffer() {
 	if c.route == conv.Route_OFFERED {

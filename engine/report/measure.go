@@ -29,6 +29,7 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	if len(p.Arrivals) > 0 && p.Arrivals[0].At != m.at {
 		p.Arrivals = nil
 	}
+	m.undo = body.GetResolved().GetUndoMs()
 	queue, ticket := p.Queue, p.Ticket
 	if !m.apply(body, e.By) && !other {
 		return nil, false
@@ -82,6 +83,7 @@ type measuring struct {
 	pub        uint64
 	at         int64
 	importedAt int64
+	undo       int64 // how long the resolution could be undone, if the event is one
 	out        []*Measurement
 }
 
@@ -90,6 +92,13 @@ func (m *measuring) add(k Kind, value int64) *Measurement {
 		Inbox: m.Inbox, Channel: m.Channel, Priority: m.Priority, Policy: m.Policy}
 	m.out = append(m.out, one)
 	return one
+}
+
+// workedSince returns the time from a start until the event. Work ends when the agent resolves the conversation, and
+// not when that takes effect.
+func (m *measuring) workedSince(start int64) int64 {
+	elapsed := m.at - start
+	return elapsed - min(m.undo, max(elapsed, 0))
 }
 
 // moved measures that the conversation has left a queue for the present one, unless it has been there before.
@@ -328,7 +337,7 @@ func (m *measuring) transferred() {
 // release ends the time in which an agent has the conversation.
 func (m *measuring) release() {
 	if m.Held != 0 {
-		m.add(Kind_HELD, m.at-m.Held)
+		m.add(Kind_HELD, m.workedSince(m.Held))
 	}
 	m.Held = 0
 }
@@ -386,6 +395,6 @@ func (m *measuring) end(by event.Author) {
 // measureEnd measures the time and the messages of a conversation that an agent has had, unless a bot has it.
 func (m *measuring) measureEnd() {
 	if m.Answered && m.Bot == nil {
-		m.add(Kind_ENDED, m.at-m.Began).Messages = max(0, int64(m.pub-m.Uncounted))
+		m.add(Kind_ENDED, m.workedSince(m.Began)).Messages = max(0, int64(m.pub-m.Uncounted))
 	}
 }

@@ -76,7 +76,7 @@ func (r *recount) measure(i int) {
 	case b.GetUnassigned() != nil, b.GetStatusSet() != nil, r.ends(i), r.merges(i), r.returnsToBot(i):
 		held := r.heldSince(i)
 		if held >= 0 {
-			r.add(i, Kind_HELD, r.between(held, i))
+			r.add(i, Kind_HELD, r.withoutUndo(held, i))
 		}
 		if r.returnsToBot(i) || r.ends(i) && !r.ended(i) {
 			r.measureEnd(i)
@@ -142,8 +142,17 @@ func (r *recount) measureEnd(i int) {
 		r.add(i, Kind_ABANDONED, r.between(queued, i)).ImportedAt = e.Imported.GetWrittenAt()
 	}
 	if r.last(i, r.assigns) >= 0 && bot == nil {
-		r.add(i, Kind_ENDED, r.between(r.began(i), i)).Messages = r.messages(i)
+		r.add(i, Kind_ENDED, r.withoutUndo(r.began(i), i)).Messages = r.messages(i)
 	}
+}
+
+// withoutUndo returns the time between two events, without the time in which the second one could be undone.
+func (r *recount) withoutUndo(from, to int) int64 {
+	undo := r.body(to).GetResolved().GetUndoMs()
+	if undo == 0 {
+		return r.between(from, to)
+	}
+	return max(0, r.between(from, to)-undo)
 }
 
 // began returns the start, or the last reopening or handover before an event.

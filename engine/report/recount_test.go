@@ -64,6 +64,9 @@ func posted(note bool) *conv.Event {
 func resolved() *conv.Event {
 	return &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}}
 }
+func resolvedAfterUndo(ms int64) *conv.Event {
+	return &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{UndoMs: ms}}}
+}
 func closed() *conv.Event { return &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{}}} }
 func reopened(byCustomer bool) *conv.Event {
 	return &conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: byCustomer}}}
@@ -179,6 +182,15 @@ func TestKnownMistakes(t *testing.T) {
 				t.Errorf("%v s, want %v", got, c.want)
 			}
 		})
+	}
+}
+
+func TestTheTimeForUndoingIsNoWork(t *testing.T) {
+	all := same(t, newLog().after(0, customer, started()).after(0, customer, queued(sales)).
+		after(5, event.System, assigned(ana)).after(70, event.Agent(ana), resolvedAfterUndo(10_000)))
+	held, ended := seconds(all, report.Kind_HELD), seconds(all, report.Kind_ENDED)
+	if !slices.Equal(held, []int64{60}) || !slices.Equal(ended, []int64{65}) {
+		t.Errorf("handled for %v s and resolved after %v s, want 60 and 65", held, ended)
 	}
 }
 

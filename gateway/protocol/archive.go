@@ -98,6 +98,7 @@ type ArchivedEvent struct {
 	Side   *Side       `json:"side,omitempty" doc:"of a note that is an e-mail to or from a third party; without messages"`
 	People *MailPeople `json:"people,omitempty" doc:"with side"`
 	Survey bool        `json:"survey,omitempty" doc:"of resolved: the chat has asked for a rating"`
+	UndoMS int64       `json:"undo_ms,omitempty" doc:"of resolved: how long it could be undone before; no duration counts that"`
 
 	Additions []Addition `json:"additions,omitempty" doc:"as in a message, without message_seq. An import finds the earlier message by the excerpt"`
 }

@@ -178,7 +178,7 @@ func archiveStatusSet(a *protocol.ArchivedEvent, b *conv.StatusSet) {
 }
 
 func archiveResolved(a *protocol.ArchivedEvent, b *conv.Resolved) {
-	a.Value, a.Survey = closeReasons.at(b.By), b.Survey
+	a.Value, a.Survey, a.UndoMS = closeReasons.at(b.By), b.Survey, b.UndoMs
 }
 
 func archiveReopened(a *protocol.ArchivedEvent, b *conv.Reopened) {

@@ -314,7 +314,8 @@ func (r *archiveReader) statusSet(e *protocol.ArchivedEvent) *conv.StatusSet {
 }
 
 func (r *archiveReader) resolved(e *protocol.ArchivedEvent) *conv.Resolved {
-	return &conv.Resolved{By: archivedWord(r, "reason", closeReasons, e.Value), Survey: e.Survey}
+	by := archivedWord(r, "reason", closeReasons, e.Value)
+	return &conv.Resolved{By: by, Survey: e.Survey, UndoMs: max(0, e.UndoMS)}
 }
 
 func (r *archiveReader) reopened(e *protocol.ArchivedEvent) *conv.Reopened {

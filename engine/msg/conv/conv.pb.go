@@ -12847,9 +12847,10 @@ type Resolved struct {
 	By            CloseReason            `protobuf:"varint,1,opt,name=by,proto3,enum=parley.conv.CloseReason" json:"by,omitempty"` // BY_AGENT or BY_CUSTOMER; in the status BOT also BY_BOT or BY_TIMER
 	Survey        bool                   `protobuf:"varint,2,opt,name=survey,proto3" json:"survey,omitempty"`                      // the customer is asked (F39)
 	CloseAt       int64                  `protobuf:"varint,3,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
-	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`                   // reservation that ended with it
-	Unmerged      bool                   `protobuf:"varint,2510,opt,name=unmerged,proto3" json:"unmerged,omitempty"` // an undone merge restores an earlier resolution. Since cluster version 6
-	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`          // as in Assigned
+	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`                             // reservation that ended with it
+	Unmerged      bool                   `protobuf:"varint,2510,opt,name=unmerged,proto3" json:"unmerged,omitempty"`           // an undone merge restores an earlier resolution. Since cluster version 6
+	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`                    // as in Assigned
+	UndoMs        int64                  `protobuf:"varint,2511,opt,name=undo_ms,json=undoMs,proto3" json:"undo_ms,omitempty"` // the time since ResolveScheduled, which counts in no duration. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12924,6 +12925,13 @@ func (x *Resolved) GetLate() bool {
 		return x.Late
 	}
 	return false
+}
+
+func (x *Resolved) GetUndoMs() int64 {
+	if x != nil {
+		return x.UndoMs
+	}
+	return 0
 }
 
 type Reopened struct {
@@ -13615,6 +13623,7 @@ func (x *ReturnWaits) GetUntil() int64 {
 type ResolveScheduled struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	At            int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"`
+	RequestedAt   int64                  `protobuf:"varint,2,opt,name=requested_at,json=requestedAt,proto3" json:"requested_at,omitempty"` // when the agent resolved the conversation. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13652,6 +13661,13 @@ func (*ResolveScheduled) Descriptor() ([]byte, []int) {
 func (x *ResolveScheduled) GetAt() int64 {
 	if x != nil {
 		return x.At
+	}
+	return 0
+}
+
+func (x *ResolveScheduled) GetRequestedAt() int64 {
+	if x != nil {
+		return x.RequestedAt
 	}
 	return 0
 }
@@ -15389,107 +15405,108 @@ func (x *View) GetTargets() *Targets {
 // service/wire/genfields generates their Go struct, and copies each to the field of View that has the same name. Bytes are identifiers, and
 // times are unix milliseconds, 0 = none.
 type State struct {
-	state            protoimpl.MessageState `protogen:"open.v1"`
-	Seq              uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
-	Pub              uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"`
-	Number           uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
-	Contact          []byte                 `protobuf:"bytes,4,opt,name=contact,proto3" json:"contact,omitempty"`
-	Inbox            []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`
-	Queue            []byte                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`
-	Style            centre.Style           `protobuf:"varint,7,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
-	Name             string                 `protobuf:"bytes,8,opt,name=name,proto3" json:"name,omitempty"`
-	Email            string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`
-	Topic            string                 `protobuf:"bytes,110,opt,name=topic,proto3" json:"topic,omitempty"` // chosen before the chat
-	Kind             Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
-	Subject          string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
-	Links            []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`     // linked conversations, oldest first
-	Page             string                 `protobuf:"bytes,10,opt,name=page,proto3" json:"page,omitempty"`
-	Language         string                 `protobuf:"bytes,11,opt,name=language,proto3" json:"language,omitempty"`
-	Previous         []byte                 `protobuf:"bytes,12,opt,name=previous,proto3" json:"previous,omitempty"`
-	MergedInto       []byte                 `protobuf:"bytes,2500,opt,name=merged_into,json=mergedInto,proto3" json:"merged_into,omitempty"` // the target of its merge
-	MergedIntoNumber uint64                 `protobuf:"varint,2501,opt,name=merged_into_number,json=mergedIntoNumber,proto3" json:"merged_into_number,omitempty"`
-	Merged           []*MergeSource         `protobuf:"bytes,2502,rep,name=merged,proto3" json:"merged,omitempty"`                        // the conversations that are merged directly into this one, oldest first
-	Merging          *Merging               `protobuf:"bytes,2503,opt,name=merging,proto3" json:"merging,omitempty"`                      // its own merge, from the request until it fails or is undone
-	RelayedBy        [][]byte               `protobuf:"bytes,2504,rep,name=relayed_by,json=relayedBy,proto3" json:"relayed_by,omitempty"` // conversations whose effects have contained its messages
-	Imported         *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"`                    // none = it began in this centre
-	Status           Status                 `protobuf:"varint,13,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
-	Route            Route                  `protobuf:"varint,14,opt,name=route,proto3,enum=parley.conv.Route" json:"route,omitempty"`
-	Activity         Activity               `protobuf:"varint,15,opt,name=activity,proto3,enum=parley.conv.Activity" json:"activity,omitempty"`
-	Reason           CloseReason            `protobuf:"varint,16,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
-	N                uint64                 `protobuf:"varint,17,opt,name=n,proto3" json:"n,omitempty"`                            // highest attempt
-	QueuedN          uint64                 `protobuf:"varint,18,opt,name=queued_n,json=queuedN,proto3" json:"queued_n,omitempty"` // the attempt the queue knows, 0 = none
-	Rank             *Rank                  `protobuf:"bytes,19,opt,name=rank,proto3" json:"rank,omitempty"`                       // never nil in memory; events, views and the queue share it
-	R                []byte                 `protobuf:"bytes,20,opt,name=r,proto3" json:"r,omitempty"`                             // of the offer or the assignment, never both
-	OfferedTo        []byte                 `protobuf:"bytes,21,opt,name=offered_to,json=offeredTo,proto3" json:"offered_to,omitempty"`
-	Owner            []byte                 `protobuf:"bytes,22,opt,name=owner,proto3" json:"owner,omitempty"`
-	LastAgent        []byte                 `protobuf:"bytes,23,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // the agent to whom a customer returns (T14)
-	Seek             *Seeking               `protobuf:"bytes,24,opt,name=seek,proto3" json:"seek,omitempty"`
-	OfferUntil       int64                  `protobuf:"varint,25,opt,name=offer_until,json=offerUntil,proto3" json:"offer_until,omitempty"`
-	WaitUntil        int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`       // longest wait; counts while queued
-	ReturnUntil      int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"` // a returning customer waits for an owner who is on a break
-	GraceUntil       int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`    // of the customer
-	GraceLimit       int64                  `protobuf:"varint,51,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"`    // of the last CustomerDisconnected
-	CloseAt          int64                  `protobuf:"varint,29,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
-	ReturnWaited     bool                   `protobuf:"varint,30,opt,name=return_waited,json=returnWaited,proto3" json:"return_waited,omitempty"` // this return has waited for a break once
-	Lost             bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // the owner is lost; the customer's next message takes the conversation from them (T21)
-	Answered         bool                   `protobuf:"varint,32,opt,name=answered,proto3" json:"answered,omitempty"`                             // a human agent has written publicly
-	Survey           bool                   `protobuf:"varint,33,opt,name=survey,proto3" json:"survey,omitempty"`
-	Score            int32                  `protobuf:"varint,34,opt,name=score,proto3" json:"score,omitempty"`
-	Comment          string                 `protobuf:"bytes,35,opt,name=comment,proto3" json:"comment,omitempty"`
-	RatedAt          int64                  `protobuf:"varint,36,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"`
-	RatingState      *RatingState           `protobuf:"bytes,2300,opt,name=rating_state,json=ratingState,proto3" json:"rating_state,omitempty"`
-	StartedAt        int64                  `protobuf:"varint,37,opt,name=started_at,json=startedAt,proto3" json:"started_at,omitempty"`
-	AssignedAt       int64                  `protobuf:"varint,38,opt,name=assigned_at,json=assignedAt,proto3" json:"assigned_at,omitempty"`
-	EndedAt          int64                  `protobuf:"varint,39,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
-	UnansweredSince  int64                  `protobuf:"varint,40,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"`
-	Last             *Posted                `protobuf:"bytes,41,opt,name=last,proto3" json:"last,omitempty"` // shortened
-	LastAt           int64                  `protobuf:"varint,42,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
-	LastByCustomer   bool                   `protobuf:"varint,43,opt,name=last_by_customer,json=lastByCustomer,proto3" json:"last_by_customer,omitempty"`
-	Messages         uint64                 `protobuf:"varint,44,opt,name=messages,proto3" json:"messages,omitempty"`
-	NotHeld          [][]byte               `protobuf:"bytes,45,rep,name=not_held,json=notHeld,proto3" json:"not_held,omitempty"`                       // reservations refused for ever, newest last
-	Key              []byte                 `protobuf:"bytes,46,opt,name=key,proto3" json:"key,omitempty"`                                              // of the first message
-	ResolveAt        int64                  `protobuf:"varint,47,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`                // an agent has resolved it and can undo this until then
-	Resolver         []byte                 `protobuf:"bytes,48,opt,name=resolver,proto3" json:"resolver,omitempty"`                                    // the agent who resolves it at that time
-	Labels           [][]byte               `protobuf:"bytes,60,rep,name=labels,proto3" json:"labels,omitempty"`                                        // in the order in which they were added
-	Attributes       []*centre.Value        `protobuf:"bytes,61,rep,name=attributes,proto3" json:"attributes,omitempty"`                                // sorted by key
-	SnoozedUntil     int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes, or not snoozed
-	SnoozeEndedAt    int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
-	Channel          Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
-	Messaging        *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`                        // only in a messaging channel
-	Bot              *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                                    // none = no bot has had it
-	ToolCall         *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"`          // none = no call is open
-	SentChanges      []*SentChange          `protobuf:"bytes,2700,rep,name=sent_changes,json=sentChanges,proto3" json:"sent_changes,omitempty"` // the newest, oldest first
-	Verification     *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                  // none = the customer was not asked for a code
-	Muted            bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`                                 // a message of the customer does not reopen it
-	Invitations      []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                      // open ones and agents who take part, oldest first
-	Transfers        [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                          // agents and queues that got it by a transfer since the customer last came, newest last
-	Verified         bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                          // the site has signed who the customer is
-	Deleted          []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                      // seqs of deleted messages
-	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                          // agents who were mentioned in notes, newest last
-	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                               // what agents see instead of the contact; none = the contact itself
-	Mail             *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
-	Copies           []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                              // who gets a reply to all beside the customer: the people of the last e-mail
-	Copied           []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                                              // everybody who has been among them, newest last; their replies join the conversation
-	BlindCopied      []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`                // everybody who has been in bcc of a reply, newest last
-	Sides            []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`                                               // side conversations, oldest first
-	SideTicket       []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`                   // the ticket in which they continue after the conversation has closed
-	ReopenedForSide  bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"` // a third party has reopened it after its resolution, and the customer has not written since
-	WokenBy          WokenBy                `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`  // until an agent has it, or the customer writes
-	Awaiting         []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                  // as in View
-	ReopenedAt       int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                   // after it was resolved
-	QueueByRule      bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
-	ReplyUntil       int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
-	UnattendedN      uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
-	UnreadAt         int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
-	UnreadPub        uint64                 `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
-	SilentUntil      int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
-	Reminded         bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
-	DeletedAt        int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
-	ErasedAt         int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
-	Targets          *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
-	RuleState        *RuleState             `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	state              protoimpl.MessageState `protogen:"open.v1"`
+	Seq                uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	Pub                uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"`
+	Number             uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
+	Contact            []byte                 `protobuf:"bytes,4,opt,name=contact,proto3" json:"contact,omitempty"`
+	Inbox              []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Queue              []byte                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`
+	Style              centre.Style           `protobuf:"varint,7,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
+	Name               string                 `protobuf:"bytes,8,opt,name=name,proto3" json:"name,omitempty"`
+	Email              string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`
+	Topic              string                 `protobuf:"bytes,110,opt,name=topic,proto3" json:"topic,omitempty"` // chosen before the chat
+	Kind               Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
+	Subject            string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
+	Links              []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`     // linked conversations, oldest first
+	Page               string                 `protobuf:"bytes,10,opt,name=page,proto3" json:"page,omitempty"`
+	Language           string                 `protobuf:"bytes,11,opt,name=language,proto3" json:"language,omitempty"`
+	Previous           []byte                 `protobuf:"bytes,12,opt,name=previous,proto3" json:"previous,omitempty"`
+	MergedInto         []byte                 `protobuf:"bytes,2500,opt,name=merged_into,json=mergedInto,proto3" json:"merged_into,omitempty"` // the target of its merge
+	MergedIntoNumber   uint64                 `protobuf:"varint,2501,opt,name=merged_into_number,json=mergedIntoNumber,proto3" json:"merged_into_number,omitempty"`
+	Merged             []*MergeSource         `protobuf:"bytes,2502,rep,name=merged,proto3" json:"merged,omitempty"`                        // the conversations that are merged directly into this one, oldest first
+	Merging            *Merging               `protobuf:"bytes,2503,opt,name=merging,proto3" json:"merging,omitempty"`                      // its own merge, from the request until it fails or is undone
+	RelayedBy          [][]byte               `protobuf:"bytes,2504,rep,name=relayed_by,json=relayedBy,proto3" json:"relayed_by,omitempty"` // conversations whose effects have contained its messages
+	Imported           *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"`                    // none = it began in this centre
+	Status             Status                 `protobuf:"varint,13,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
+	Route              Route                  `protobuf:"varint,14,opt,name=route,proto3,enum=parley.conv.Route" json:"route,omitempty"`
+	Activity           Activity               `protobuf:"varint,15,opt,name=activity,proto3,enum=parley.conv.Activity" json:"activity,omitempty"`
+	Reason             CloseReason            `protobuf:"varint,16,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
+	N                  uint64                 `protobuf:"varint,17,opt,name=n,proto3" json:"n,omitempty"`                            // highest attempt
+	QueuedN            uint64                 `protobuf:"varint,18,opt,name=queued_n,json=queuedN,proto3" json:"queued_n,omitempty"` // the attempt the queue knows, 0 = none
+	Rank               *Rank                  `protobuf:"bytes,19,opt,name=rank,proto3" json:"rank,omitempty"`                       // never nil in memory; events, views and the queue share it
+	R                  []byte                 `protobuf:"bytes,20,opt,name=r,proto3" json:"r,omitempty"`                             // of the offer or the assignment, never both
+	OfferedTo          []byte                 `protobuf:"bytes,21,opt,name=offered_to,json=offeredTo,proto3" json:"offered_to,omitempty"`
+	Owner              []byte                 `protobuf:"bytes,22,opt,name=owner,proto3" json:"owner,omitempty"`
+	LastAgent          []byte                 `protobuf:"bytes,23,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // the agent to whom a customer returns (T14)
+	Seek               *Seeking               `protobuf:"bytes,24,opt,name=seek,proto3" json:"seek,omitempty"`
+	OfferUntil         int64                  `protobuf:"varint,25,opt,name=offer_until,json=offerUntil,proto3" json:"offer_until,omitempty"`
+	WaitUntil          int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`       // longest wait; counts while queued
+	ReturnUntil        int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"` // a returning customer waits for an owner who is on a break
+	GraceUntil         int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`    // of the customer
+	GraceLimit         int64                  `protobuf:"varint,51,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"`    // of the last CustomerDisconnected
+	CloseAt            int64                  `protobuf:"varint,29,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
+	ReturnWaited       bool                   `protobuf:"varint,30,opt,name=return_waited,json=returnWaited,proto3" json:"return_waited,omitempty"` // this return has waited for a break once
+	Lost               bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // the owner is lost; the customer's next message takes the conversation from them (T21)
+	Answered           bool                   `protobuf:"varint,32,opt,name=answered,proto3" json:"answered,omitempty"`                             // a human agent has written publicly
+	Survey             bool                   `protobuf:"varint,33,opt,name=survey,proto3" json:"survey,omitempty"`
+	Score              int32                  `protobuf:"varint,34,opt,name=score,proto3" json:"score,omitempty"`
+	Comment            string                 `protobuf:"bytes,35,opt,name=comment,proto3" json:"comment,omitempty"`
+	RatedAt            int64                  `protobuf:"varint,36,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"`
+	RatingState        *RatingState           `protobuf:"bytes,2300,opt,name=rating_state,json=ratingState,proto3" json:"rating_state,omitempty"`
+	StartedAt          int64                  `protobuf:"varint,37,opt,name=started_at,json=startedAt,proto3" json:"started_at,omitempty"`
+	AssignedAt         int64                  `protobuf:"varint,38,opt,name=assigned_at,json=assignedAt,proto3" json:"assigned_at,omitempty"`
+	EndedAt            int64                  `protobuf:"varint,39,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
+	UnansweredSince    int64                  `protobuf:"varint,40,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"`
+	Last               *Posted                `protobuf:"bytes,41,opt,name=last,proto3" json:"last,omitempty"` // shortened
+	LastAt             int64                  `protobuf:"varint,42,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
+	LastByCustomer     bool                   `protobuf:"varint,43,opt,name=last_by_customer,json=lastByCustomer,proto3" json:"last_by_customer,omitempty"`
+	Messages           uint64                 `protobuf:"varint,44,opt,name=messages,proto3" json:"messages,omitempty"`
+	NotHeld            [][]byte               `protobuf:"bytes,45,rep,name=not_held,json=notHeld,proto3" json:"not_held,omitempty"`                                       // reservations refused for ever, newest last
+	Key                []byte                 `protobuf:"bytes,46,opt,name=key,proto3" json:"key,omitempty"`                                                              // of the first message
+	ResolveAt          int64                  `protobuf:"varint,47,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`                                // an agent has resolved it and can undo this until then
+	Resolver           []byte                 `protobuf:"bytes,48,opt,name=resolver,proto3" json:"resolver,omitempty"`                                                    // the agent who resolves it at that time
+	ResolveRequestedAt int64                  `protobuf:"varint,2701,opt,name=resolve_requested_at,json=resolveRequestedAt,proto3" json:"resolve_requested_at,omitempty"` // as in ResolveScheduled
+	Labels             [][]byte               `protobuf:"bytes,60,rep,name=labels,proto3" json:"labels,omitempty"`                                                        // in the order in which they were added
+	Attributes         []*centre.Value        `protobuf:"bytes,61,rep,name=attributes,proto3" json:"attributes,omitempty"`                                                // sorted by key
+	SnoozedUntil       int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`                       // 0 = until the customer writes, or not snoozed
+	SnoozeEndedAt      int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"`                 // when its snooze ended; 0 once an agent has replied, parked or resolved it
+	Channel            Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Messaging          *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`                        // only in a messaging channel
+	Bot                *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                                    // none = no bot has had it
+	ToolCall           *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"`          // none = no call is open
+	SentChanges        []*SentChange          `protobuf:"bytes,2700,rep,name=sent_changes,json=sentChanges,proto3" json:"sent_changes,omitempty"` // the newest, oldest first
+	Verification       *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                  // none = the customer was not asked for a code
+	Muted              bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`                                 // a message of the customer does not reopen it
+	Invitations        []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                      // open ones and agents who take part, oldest first
+	Transfers          [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                          // agents and queues that got it by a transfer since the customer last came, newest last
+	Verified           bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                          // the site has signed who the customer is
+	Deleted            []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                      // seqs of deleted messages
+	Mentioned          [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                          // agents who were mentioned in notes, newest last
+	Record             *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                               // what agents see instead of the contact; none = the contact itself
+	Mail               *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
+	Copies             []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                              // who gets a reply to all beside the customer: the people of the last e-mail
+	Copied             []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                                              // everybody who has been among them, newest last; their replies join the conversation
+	BlindCopied        []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`                // everybody who has been in bcc of a reply, newest last
+	Sides              []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`                                               // side conversations, oldest first
+	SideTicket         []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`                   // the ticket in which they continue after the conversation has closed
+	ReopenedForSide    bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"` // a third party has reopened it after its resolution, and the customer has not written since
+	WokenBy            WokenBy                `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`  // until an agent has it, or the customer writes
+	Awaiting           []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                  // as in View
+	ReopenedAt         int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                   // after it was resolved
+	QueueByRule        bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
+	ReplyUntil         int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
+	UnattendedN        uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	UnreadAt           int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
+	UnreadPub          uint64                 `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
+	SilentUntil        int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
+	Reminded           bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
+	DeletedAt          int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
+	ErasedAt           int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
+	Targets            *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
+	RuleState          *RuleState             `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
@@ -15940,6 +15957,13 @@ func (x *State) GetResolver() []byte {
 		return x.Resolver
 	}
 	return nil
+}
+
+func (x *State) GetResolveRequestedAt() int64 {
+	if x != nil {
+		return x.ResolveRequestedAt
+	}
+	return 0
 }
 
 func (x *State) GetLabels() [][]byte {
@@ -17410,14 +17434,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06action\x18\b \x01(\bR\x06action\"3\n" +
 	"\tSeekEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x18\n" +
-	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"\xa7\x01\n" +
+	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"\xc1\x01\n" +
 	"\bResolved\x12(\n" +
 	"\x02by\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x02by\x12\x16\n" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
 	"\bclose_at\x18\x03 \x01(\x03R\acloseAt\x12\f\n" +
 	"\x01r\x18\x04 \x01(\fR\x01r\x12\x1b\n" +
 	"\bunmerged\x18\xce\x13 \x01(\bR\bunmerged\x12\x13\n" +
-	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\x8e\x02\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\x12\x18\n" +
+	"\aundo_ms\x18\xcf\x13 \x01(\x03R\x06undoMs\"\x8e\x02\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
@@ -17480,9 +17505,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aNotHeld\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\"#\n" +
 	"\vReturnWaits\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\"\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"E\n" +
 	"\x10ResolveScheduled\x12\x0e\n" +
-	"\x02at\x18\x01 \x01(\x03R\x02at\"\x12\n" +
+	"\x02at\x18\x01 \x01(\x03R\x02at\x12!\n" +
+	"\frequested_at\x18\x02 \x01(\x03R\vrequestedAt\"\x12\n" +
 	"\x10ResolveCancelled\"y\n" +
 	"\tStatusSet\x12+\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x14\n" +
@@ -17659,7 +17685,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\x8b\x1b\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xbe\x1b\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -17732,7 +17758,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03key\x18. \x01(\fR\x03key\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18/ \x01(\x03R\tresolveAt\x12\x1a\n" +
-	"\bresolver\x180 \x01(\fR\bresolver\x12\x16\n" +
+	"\bresolver\x180 \x01(\fR\bresolver\x121\n" +
+	"\x14resolve_requested_at\x18\x8d\x15 \x01(\x03R\x12resolveRequestedAt\x12\x16\n" +
 	"\x06labels\x18< \x03(\fR\x06labels\x124\n" +
 	"\n" +
 	"attributes\x18= \x03(\v2\x14.parley.centre.ValueR\n" +

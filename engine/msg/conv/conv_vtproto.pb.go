@@ -12755,6 +12755,15 @@ func (m *Resolved) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.UndoMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UndoMs))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9c
+		i--
+		dAtA[i] = 0xf8
+	}
 	if m.Unmerged {
 		i--
 		if m.Unmerged {
@@ -13504,6 +13513,11 @@ func (m *ResolveScheduled) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.RequestedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RequestedAt))
+		i--
+		dAtA[i] = 0x10
 	}
 	if m.At != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.At))
@@ -15370,6 +15384,15 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.ResolveRequestedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ResolveRequestedAt))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa8
+		i--
+		dAtA[i] = 0xe8
 	}
 	if len(m.SentChanges) > 0 {
 		for iNdEx := len(m.SentChanges) - 1; iNdEx >= 0; iNdEx-- {
@@ -21946,6 +21969,9 @@ func (m *Resolved) SizeVT() (n int) {
 	if m.Unmerged {
 		n += 4
 	}
+	if m.UndoMs != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.UndoMs))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -22191,6 +22217,9 @@ func (m *ResolveScheduled) SizeVT() (n int) {
 	_ = l
 	if m.At != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.At))
+	}
+	if m.RequestedAt != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.RequestedAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -23289,6 +23318,9 @@ func (m *State) SizeVT() (n int) {
 			l = e.SizeVT()
 			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
+	}
+	if m.ResolveRequestedAt != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.ResolveRequestedAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -52821,6 +52853,25 @@ func (m *Resolved) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				}
 			}
 			m.Unmerged = bool(v != 0)
+		case 2511:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UndoMs", wireType)
+			}
+			m.UndoMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.UndoMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -54425,6 +54476,25 @@ func (m *ResolveScheduled) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.At |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RequestedAt", wireType)
+			}
+			m.RequestedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RequestedAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
@@ -62019,6 +62089,25 @@ func (m *State) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 2701:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ResolveRequestedAt", wireType)
+			}
+			m.ResolveRequestedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ResolveRequestedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

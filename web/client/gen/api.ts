@@ -5692,6 +5692,11 @@ export interface components {
             text?: string;
             /** @enum {string} */
             type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rating_asked" | "rating_failed" | "rated" | "relayed";
+            /**
+             * Format: int64
+             * @description of resolved: how long it could be undone before; no duration counts that
+             */
+            undo_ms?: number;
             /** @description the kind, status, reason, channel, score or conversation */
             value?: string;
             /**
