@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/engine/centre"
 	"parley/engine/id"
 )
@@ -24,6 +26,19 @@ func (m *Machine) validArchive(o object) error {
 		return ErrQueueArchived
 	}
 	return nil
+}
+
+// withoutArchivedQueues returns a reactivated agent without the queues that were archived in the meantime. a is not
+// changed, and may be nil.
+func (m *Machine) withoutArchivedQueues(a *centre.Agent) *centre.Agent {
+	if a.GetDeactivated() || !m.stored.Agents[id.FromBytes(a.GetId())].GetDeactivated() {
+		return a
+	}
+	a = proto.CloneOf(a)
+	a.Queues = slices.DeleteFunc(a.Queues, func(member *centre.Member) bool {
+		return m.stored.Queues[id.FromBytes(member.Queue)].GetArchived()
+	})
+	return a
 }
 
 // deliversToArchived reports whether e-mail or a channel would deliver to an archived inbox, whose customers would get no
@@ -50,10 +65,14 @@ func uses[T object](objects map[id.ID]T, q *centre.Queue) bool {
 	return false
 }
 
-// queuesOf returns the queues that an object serves or leads to. An archived queue or inbox leads nowhere.
+// queuesOf returns the queues that an object serves or leads to. An archived queue or inbox leads nowhere, and a
+// deactivated agent serves no queue.
 func queuesOf(o object) (all [][]byte) {
 	switch o := o.(type) {
 	case *centre.Agent:
+		if o.Deactivated {
+			return nil
+		}
 		for _, member := range o.Queues {
 			all = append(all, member.Queue)
 		}

@@ -118,7 +118,8 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 		a, err := m.placed(c.PutMember)
 		return change{rowAgent, c.PutMember.GetAgent(), &centre.Agents, a}, err
 	case *cfg.Command_PutAgent:
-		return change{rowAgent, c.PutAgent.GetId(), &centre.Agents, m.withDeactivations(c.PutAgent, env.ClusterVersion)}, nil
+		a := m.withDeactivations(m.withoutArchivedQueues(c.PutAgent), env.ClusterVersion)
+		return change{rowAgent, a.GetId(), &centre.Agents, a}, nil
 	case *cfg.Command_ShutQueue:
 		q, err := m.shut(c.ShutQueue, by, env)
 		return change{rowQueue, c.ShutQueue.GetQueue(), &centre.Queues, q}, err

@@ -241,7 +241,8 @@ func (p *provisioning) writeAgents() error {
 		if proto.Equal(p.agents[i], p.m.stored.Agents[i]) {
 			continue
 		}
-		c := change{rowAgent, i.Bytes(), &centre.Agents, p.m.withDeactivations(p.agents[i], p.version)}
+		a := p.m.withDeactivations(p.m.withoutArchivedQueues(p.agents[i]), p.version)
+		c := change{rowAgent, i.Bytes(), &centre.Agents, a}
 		if err := p.m.valid(&c); err != nil {
 			return err
 		}
