@@ -100,6 +100,43 @@ func elapsed(hours centre.Hours, from int64, length time.Duration, pauses []int6
 	return 0
 }
 
+// clocks is Clocks for the state, with the policy and the pauses of the given targets.
+func (c *core) clocks(t *conv.Targets, config *centre.Config, zone func(string) *time.Location) (_, _ Clock) {
+	return Clocks(&conv.View{
+		Queue: c.queue[:], Status: c.status, Kind: c.kind, Answered: c.answered, Targets: t, Bot: c.bot,
+		Merged: c.merged, StartedAt: c.startedAt, ReopenedAt: c.reopenedAt, AssignedAt: c.assignedAt,
+		UnansweredSince: c.unansweredSince, ReopenedForSide: c.reopenedForSide,
+	}, config, zone)
+}
+
+// RecordsTargets reports whether a policy or a rule needs the results of targets.
+func RecordsTargets(c *centre.Config) bool {
+	set := c.ActiveRules()
+	return set.Has(rules.Trigger_POLICY) || actsOnTargets(set)
+}
+
+func actsOnTargets(set *rules.Set) bool {
+	return set.Has(rules.Trigger_TARGET_NEAR) || set.Has(rules.Trigger_TARGET_MISSED)
+}
+
+// TargetsMoved reports whether the configuration gives a target another time than the conversation has recorded. The
+// conversation then needs a wake-up, which records the new time.
+func (s *State) TargetsMoved(c *centre.Config, zone func(string) *time.Location, now time.Time) bool {
+	if s.ended() || !RecordsTargets(c) {
+		return false
+	}
+	reply, resolution := s.clocks(s.targets, c, zone)
+	if s.targets == nil {
+		// The conversation is older than the rules, or is imported history. A new rule does not act on the past.
+		ahead := max(reply.Due, resolution.Due) > now.UnixMilli()
+		return ahead && s.imported == nil && actsOnTargets(c.ActiveRules())
+	}
+	moved := func(was *conv.Clock, is Clock) bool {
+		return was.GetResult() != conv.Result_MISSED && (was.GetDue() != is.Due || was.GetNearAt() != is.Near)
+	}
+	return moved(s.targets.Reply, reply) || moved(s.targets.Resolution, resolution)
+}
+
 // settleTargets chooses the policy, and records the clocks and their results. It reports whether something has changed.
 func (d *draft) settleTargets() bool {
 	if d.reason == conv.CloseReason_MERGED { // its clocks go on in the target, and here again if the merge is undone
@@ -107,16 +144,12 @@ func (d *draft) settleTargets() bool {
 	}
 	set, was := d.env.Config.ActiveRules(), d.targets
 	change := &conv.TargetsSet{}
-	if set.Has(rules.Trigger_POLICY) || set.Has(rules.Trigger_TARGET_NEAR) || set.Has(rules.Trigger_TARGET_MISSED) {
+	if RecordsTargets(d.env.Config) {
 		if was == nil && d.ended() {
 			return false
 		}
 		now := &conv.Targets{Policy: d.policy(set), Pauses: d.pauses(), Reply: was.GetReply()}
-		reply, resolution := Clocks(&conv.View{
-			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now, Bot: d.bot, Merged: d.merged,
-			StartedAt: d.startedAt, ReopenedAt: d.reopenedAt, AssignedAt: d.assignedAt, UnansweredSince: d.unansweredSince,
-			ReopenedForSide: d.reopenedForSide,
-		}, d.env.Config, d.env.Location)
+		reply, resolution := d.clocks(now, d.env.Config, d.env.Location)
 		now.Reply = d.advance(was.GetReply(), reply, d.unansweredSince == 0 && !d.lastByCustomer && !d.lastByBot(), change)
 		now.Resolution = d.advance(was.GetResolution(), resolution, d.ended() && (d.answered || d.assignedAt != 0), change)
 		change.Targets = now

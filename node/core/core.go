@@ -50,12 +50,13 @@ type Core struct {
 
 	host    Host
 	indexes []storedIndex
+	targets *targetReview
 }
 
 // New opens indexes, actors, log and feed. Nothing is applied or proposed before Start. The Core owns the host that NewHost has returned, and
 // closes it after an error too.
 func New(o Options) (*Core, error) {
-	c := &Core{}
+	c := &Core{targets: newTargetReview()}
 	var err error
 	if o.Indexes != nil {
 		if err := c.openIndexes(o.Indexes, &o.Actors); err != nil {
@@ -68,7 +69,7 @@ func New(o Options) (*Core, error) {
 		return nil, errors.Join(err, c.closeIndexes())
 	}
 	c.Eraser.Use(c.Actors)
-	if c.host, err = o.NewHost(c.Actors.Watcher()); err != nil {
+	if c.host, err = o.NewHost(c.watcher()); err != nil {
 		return nil, errors.Join(err, c.closeIndexes())
 	}
 	c.Actors.Start(c.host)
@@ -80,6 +81,20 @@ func New(o Options) (*Core, error) {
 	return c, nil
 }
 
+// watcher returns the watcher of the actors. It also has the targets reviewed when the node begins to lead a shard,
+// because the previous leader may not have finished its review.
+func (c *Core) watcher() journal.Watcher {
+	w := c.Actors.Watcher()
+	lead := w.Lead
+	w.Lead = func(l journal.Leadership) {
+		lead(l)
+		if l.Open {
+			c.targets.request()
+		}
+	}
+	return w
+}
+
 // Start starts the log and the feed. Actors.Ready waits until every shard has a leader.
 func (c *Core) Start() error {
 	if err := c.host.Start(); err != nil {
@@ -87,6 +102,7 @@ func (c *Core) Start() error {
 	}
 	if c.Feed != nil {
 		c.Feed.Start()
+		c.targets.start(c.Actors, c.List)
 	}
 	return nil
 }
@@ -104,6 +120,7 @@ func (c *Core) Close() error {
 }
 
 func (c *Core) closeFeed() {
+	c.targets.stop() // it waits for the feed
 	if c.Feed != nil {
 		c.Feed.Close()
 	}

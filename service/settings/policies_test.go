@@ -1,6 +1,7 @@
 package settings_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"testing"
@@ -73,6 +74,80 @@ func TestADeletedPolicyEscalatesNothing(t *testing.T) {
 		}
 		h.Pass(10 * time.Second)
 		expectReplies(customer, conv, "Sorry")
+	})
+}
+
+func TestRulesActWhenTheTargetThatListsShowIsMissed(t *testing.T) {
+	escalate := protocol.Rule{On: "target_missed", Actions: actions{{Do: "set_priority", Value: "urgent"}}}
+	fast := protocol.Policy{Name: "Fast", FirstReplyMS: 10_000}
+	// The tests begin on a Saturday, at midnight in UTC.
+	open := func(h *Centre, span string) {
+		h.ChangeQueue("Sales", func(q *protocol.Queue) {
+			q.Hours = &protocol.Hours{Zone: "UTC", Week: &protocol.Week{Sat: []string{span}}}
+		})
+	}
+	// Each case prepares the centre, and returns the change that follows the customer's message.
+	for name, prepare := range map[string]func(h *Centre, admin *Client) func(){
+		"the hours are widened": func(h *Centre, admin *Client) func() {
+			Do[protocol.PutRuleOK](admin, "put_policy", fast)
+			putRule(admin, escalate)
+			for _, inbox := range Do[protocol.ConfigOK](admin, "config", protocol.Empty{}).Inboxes {
+				inbox.Style = "messaging" // so that customers can write while the queue is closed
+				Do[json.RawMessage](admin, "put_inbox", inbox)
+			}
+			open(h, "09:00-12:00")
+			return func() { open(h, "00:00-12:00") }
+		},
+		"the policy is shortened": func(_ *Centre, admin *Client) func() {
+			slow := protocol.Policy{Name: "Slow", FirstReplyMS: 3_600_000}
+			shortened := protocol.PutPolicy{Policy: fast}
+			shortened.ID = Do[protocol.PutRuleOK](admin, "put_policy", slow).ID
+			putRule(admin, escalate)
+			return func() { Do[protocol.PutRuleOK](admin, "put_policy", shortened) }
+		},
+		"the queue gets a target": func(h *Centre, admin *Client) func() {
+			putRule(admin, escalate)
+			return func() { h.ChangeQueue("Sales", func(q *protocol.Queue) { q.ResolveMS = new(int64(60_000)) }) }
+		},
+		"the rule is new": func(h *Centre, admin *Client) func() {
+			h.ChangeQueue("Sales", func(q *protocol.Queue) { q.ResolveMS = new(int64(60_000)) })
+			return func() { putRule(admin, escalate) }
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			RunDemo(t, func(t *testing.T, h *Centre) {
+				admin := h.Agent(3)
+				change := prepare(h, admin)
+				_, conv := h.Talk()
+				h.Pass(2 * time.Second)
+				change()
+				h.Pass(2 * time.Second)
+				row := admin.Row(conv)
+				due := time.UnixMilli(cmp.Or(row.ReplyDue, row.ResolveDue))
+				if left := time.Until(due); left < time.Second || left > time.Minute {
+					t.Fatalf("the target is due in %s", left)
+				}
+				h.Pass(time.Until(due) - 500*time.Millisecond)
+				if admin.Row(conv).Priority == "urgent" {
+					t.Error("the rule has acted before the target was missed")
+				}
+				h.Pass(time.Second)
+				if admin.Row(conv).Priority != "urgent" {
+					t.Error("the rule has not acted")
+				}
+			})
+		})
+	}
+}
+
+func TestANewRuleDoesNotActOnAnEarlierBreach(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		h.ChangeQueue("Sales", func(q *protocol.Queue) { q.ResolveMS = new(int64(60_000)) })
+		customer, conv := h.Talk()
+		h.Pass(61 * time.Second)
+		putRule(h.Agent(3), protocol.Rule{On: "target_missed", Actions: replyWith("Sorry")})
+		h.Pass(5 * time.Second)
+		expectReplies(customer, conv)
 	})
 }
 
