@@ -44,7 +44,6 @@ func (n *Node) startApp(registry prometheus.Registerer, proxies []netip.Prefix) 
 		Queries: n.queries, Admission: n.admission, Traces: o.Traces, NodeName: n.nodeName,
 		Mail: mail.Accounts(n.senders.Mail, o.Rand), Push: push,
 		PausedMail: n.pausedEffects, Unsent: n.unsent, NextChange: n.core.Feed.NextChange,
-		Upgrading:     func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(),
 		Proxies: proxies, Epoch: n.core.Origin,
 	}, o.App))

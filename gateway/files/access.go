@@ -44,13 +44,7 @@ func (s *Store) mayRead(ctx context.Context, who event.Author, v *conv.View, has
 		}
 		return !found
 	})
-	if found || own || err != nil || s.Upgrading == nil || !s.Upgrading() {
-		return (found || own) && err == nil, err
-	}
-	if !who.IsCustomer() {
-		return true, nil // notes were searched as well
-	}
-	return s.isUnnamed(ctx, c, hash)
+	return (found || own) && err == nil, err
 }
 
 // uploaded reports whether a person has uploaded a file less than an hour ago.
@@ -58,18 +52,6 @@ func (s *Store) uploaded(who event.Author, c id.ID, hash [32]byte) bool {
 	return slices.ContainsFunc(backend.ValidSecretKeys(s.Backend, s.Now()), func(k centre.SecretKey) bool {
 		return s.Backend.Files().Nameable(c, sha256.Sum256(receipt(k, who, c, hash)))
 	})
-}
-
-// isUnnamed reports whether a file is attached to no message of a conversation, including notes. Gateways of the previous release
-// store no receipts. While there are such gateways, everybody in the conversation may read and attach an uploaded file that was
-// not sent yet.
-func (s *Store) isUnnamed(ctx context.Context, c id.ID, hash [32]byte) (bool, error) {
-	found := false
-	err := s.eachNamed(ctx, c, false, func(named []byte, _ *event.Event) bool {
-		found = found || string(named) == string(hash[:])
-		return true
-	})
-	return !found, err
 }
 
 // receipt returns the content of a small file that is stored together with an upload and identifies the uploader. Because it is a

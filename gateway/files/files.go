@@ -43,13 +43,12 @@ var plainFile = mimetype.Lookup("application/octet-stream")
 
 // Store stores and serves attachments. It is safe for concurrent use.
 type Store struct {
-	Backend   backend.Backend
-	Now       func() time.Time
-	Bytes     int64       // maximum size of a file
-	Most      int         // maximum number of files in a message
-	Upgrading func() bool // whether gateways of the previous release may receive uploads; nil: no
-	unsent    unsent
-	types     struct {
+	Backend backend.Backend
+	Now     func() time.Time
+	Bytes   int64 // maximum size of a file
+	Most    int   // maximum number of files in a message
+	unsent  unsent
+	types   struct {
 		sync.Mutex
 		of map[[32]byte]fileType // by the hash of the content
 	}

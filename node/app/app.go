@@ -56,7 +56,7 @@ func New(o Options) *App {
 		TokenLife: o.Limits.TokenLife, Passwords: o.Limits.Passwords,
 	})
 	a.files = &files.Store{
-		Backend: o.Backend, Now: o.Now, Upgrading: o.Upgrading,
+		Backend: o.Backend, Now: o.Now,
 		Bytes: o.Limits.FileBytes, Most: o.Limits.Files,
 	}
 	env := newEnv(&o)

@@ -61,7 +61,6 @@ type Options struct {
 	PausedMail func(context.Context) int             // as in settings.Options
 	Unsent     func(context.Context) []actors.Unsent // as in integrations.Options
 	NextChange func() <-chan struct{}                // as in integrations.Options
-	Upgrading  func() bool                           // as in files.Store
 
 	OtherGateways   func() []string // as in gateway.Options
 	ClusterGateways func() []string // as in gateway.Options

@@ -67,41 +67,29 @@ func TestFilesHaveThePermissionsOfTheirMessages(t *testing.T) {
 	})
 }
 
-// During an upgrade a message can contain a file that an older gateway stored without a receipt. Files of notes stay hidden.
-func TestFilesThatAnOlderGatewayTook(t *testing.T) {
+// A stored file without a receipt belongs to nobody, so nobody can read or send it.
+func TestAFileWithoutAReceiptIsHidden(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
-		upgrading := true
-		r := newRig(t, func(o *app.Options) { o.Upgrading = func() bool { return upgrading } })
+		r := newRig(t)
 		customer, agent := visitor(1), r.as(service.Agent)
 		conv := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
 		c, err := id.Parse(id.Conversation, conv)
 		if err != nil {
 			t.Fatal(err)
 		}
-		take := func(text string) protocol.File {
-			t.Helper()
-			hash, _, err := r.Node.Files().Put(c, strings.NewReader(text), 100)
-			if err != nil {
-				t.Fatal(err)
+		hash, _, err := r.Node.Files().Put(c, strings.NewReader("the price list"), 100)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := protocol.File{Hash: hex.EncodeToString(hash[:]), Name: "prices.txt"}
+		for _, who := range []string{customer, agent} {
+			if a := r.download(who, conv, file.Hash); a.code() != protocol.NotFound {
+				t.Errorf("download: %d %s", a.status, a.body)
 			}
-			return protocol.File{Hash: hex.EncodeToString(hash[:]), Name: text}
-		}
-		send := func(who, cmd string, f protocol.File) string {
-			return r.call(who, cmd, protocol.Send{Conv: conv, Text: "see", Files: []protocol.File{f}}).code()
-		}
-		inNote := take("the price list")
-		if code := send(agent, "note", inNote); code != "" {
-			t.Fatalf("an agent's upload: %s", code)
-		}
-		if code := send(customer, "send", inNote); code != protocol.FileGone {
-			t.Errorf("a customer sends a note's file: %q", code)
-		}
-		if code := send(customer, "send", take("my invoice")); code != "" {
-			t.Errorf("a customer's upload: %s", code)
-		}
-		upgrading = false
-		if code := send(customer, "send", take("my order")); code != protocol.FileGone {
-			t.Errorf("after the upgrade: %q", code)
+			a := r.call(who, "send", protocol.Send{Conv: conv, Text: "see", Files: []protocol.File{file}})
+			if a.code() != protocol.FileGone {
+				t.Errorf("send: %d %s", a.status, a.body)
+			}
 		}
 	})
 }
