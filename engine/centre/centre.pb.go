@@ -347,7 +347,7 @@ type Inbox struct {
 	RetentionDays            int32                  `protobuf:"varint,480,opt,name=retention_days,json=retentionDays,proto3" json:"retention_days,omitempty"` // 0 = conversations are kept for ever
 	Redact                   []string               `protobuf:"bytes,1500,rep,name=redact,proto3" json:"redact,omitempty"`                                    // kinds of numbers, see engine/redact
 	RedactPatterns           []string               `protobuf:"bytes,1501,rep,name=redact_patterns,json=redactPatterns,proto3" json:"redact_patterns,omitempty"`
-	MailOriginals            string                 `protobuf:"bytes,1502,opt,name=mail_originals,json=mailOriginals,proto3" json:"mail_originals,omitempty"` // empty = always
+	MailOriginals            string                 `protobuf:"bytes,1502,opt,name=mail_originals,json=mailOriginals,proto3" json:"mail_originals,omitempty"` // empty = unless_masked
 	Language                 string                 `protobuf:"bytes,431,opt,name=language,proto3" json:"language,omitempty"`                                 // BCP 47; of the articles for readers whose language has none
 	Articles                 bool                   `protobuf:"varint,430,opt,name=articles,proto3" json:"articles,omitempty"`                                // suggested before the conversation begins (F11)
 	NoForm                   bool                   `protobuf:"varint,740,opt,name=no_form,json=noForm,proto3" json:"no_form,omitempty"`

@@ -104,7 +104,7 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		{"always", "Always", "Also with the numbers that are masked in the message"},
 		{"unless_masked", "Unless something was masked", "Other e-mails keep their original"},
 		{"never", "Never", "Only text and attachments are stored"},
-	}, None: "always", Section: "privacy", Label: "Keep original e-mails", Doc: "Also store each e-mail as it arrived. Originals are never masked.", TakesEffect: nextMail},
+	}, None: "unless_masked", Section: "privacy", Label: "Keep original e-mails", Doc: "Also store each e-mail as it arrived. Originals are never masked.", TakesEffect: nextMail},
 	{Name: "close_after_ms", Type: Length, Min: second, Max: maxClose, Immediate: true, ByStyle: defaultClose,
 		Section: "work", Label: "Reopen window", Unit: "h", Hint: "How long customers can reopen a resolved conversation by replying.", Doc: "How long a resolved conversation of the inbox’s own type stays open. Until then, the customer can continue with the same agent.", TakesEffect: nextResolved},
 	{Name: "close_live_ms", Type: Length, Since: 4, Min: second, Max: maxClose, Immediate: true, None: "immediately",

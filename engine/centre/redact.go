@@ -33,7 +33,7 @@ func indexMaskers(inboxes map[id.ID]*Inbox, earlier *Config) map[id.ID]*redact.M
 
 // KeepsOriginal reports whether an e-mail is stored as it arrived. masked tells whether a part of its text was masked.
 func (i *Inbox) KeepsOriginal(masked bool) bool {
-	return i.GetMailOriginals() != "never" && (!masked || i.GetMailOriginals() != "unless_masked")
+	return i.GetMailOriginals() == "always" || i.GetMailOriginals() != "never" && !masked
 }
 
 // Masked returns a copy of a command in which the free text is masked as an inbox requires. It returns the command itself if nothing changes.

@@ -29,15 +29,9 @@ test('ci: an administrator chooses what an inbox masks, and a new inbox masks ca
   const { page } = admin;
   const save = page.getByRole('button', { name: 'Save', exact: true });
   await page.getByLabel('IBANs').check();
-  await save.click();
-  const question = page.getByRole('dialog', { name: /original of an e-mail/ });
-  await question.waitFor();
-  await accessible(admin, 'the question');
-  await shoot(page, 'redact-originals');
-  await question.getByRole('button', { name: 'Cancel' }).click();
+  assert.ok(await page.getByLabel('Unless something was masked').isChecked());
   await page.getByRole('textbox', { name: 'Patterns to mask' }).fill('PIN (');
   await save.click();
-  await question.getByRole('button', { name: 'Unless something was masked' }).click();
   await page
     .locator('#redact .fault')
     .getByText(/PIN \(.*missing closing/)
@@ -50,10 +44,7 @@ test('ci: an administrator chooses what an inbox masks, and a new inbox masks ca
     async () => (await admin.centre.config).inboxes.find((i) => i.redact?.length),
     'it is stored',
   );
-  assert.deepEqual(
-    [stored.redact, stored.redact_patterns, stored.mail_originals],
-    [['iban'], ['PIN \\d+'], 'unless_masked'],
-  );
+  assert.deepEqual([stored.redact, stored.redact_patterns], [['iban'], ['PIN \\d+']]);
   await page.getByText(/changes? saved$/).waitFor();
 
   await page.goto(`${admin.url}/settings/inboxes`);

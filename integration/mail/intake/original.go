@@ -23,11 +23,11 @@ func (t *taken) keepOriginal(ctx context.Context) error {
 	if err != nil || found.complete || len(found.messages) == 0 {
 		return err
 	}
-	if in != t.joined { // the target of a merge may be in a stricter inbox
-		target, err := t.view(ctx, in)
-		if target == nil || !t.allowsOriginal(id.FromBytes(target.Inbox)) {
-			return err
-		}
+	if in != t.joined { // it was merged
+		v, err = t.view(ctx, in)
+	}
+	if v == nil || !t.allowsOriginal(id.FromBytes(v.Inbox)) { // the conversation may be in a stricter inbox
+		return err
 	}
 	return failure(t.Service.KeepOriginal(ctx, t.originalKey(), in, found.messages, bytes.NewReader(t.raw)))
 }

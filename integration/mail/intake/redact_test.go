@@ -17,7 +17,9 @@ import (
 )
 
 func TestCardNumbersAndOriginals(t *testing.T) {
-	for setting, want := range map[string][]bool{"": {true, true}, "unless_masked": {false, true}, "never": {false, false}} {
+	for setting, want := range map[string][]bool{
+		"": {false, true}, "always": {true, true}, "unless_masked": {false, true}, "never": {false, false},
+	} {
 		check := func(t *testing.T, r *rig) {
 			const card, masked = "It is 4000 0566 5566 5556", "It is ▇▇▇▇ ▇▇▇▇ ▇▇▇▇ 5556"
 			inbox := proto.CloneOf(r.node.Config().Inbox(gatewaytest.Inbox))
@@ -44,6 +46,20 @@ func TestCardNumbersAndOriginals(t *testing.T) {
 		}
 		t.Run(setting, func(t *testing.T) { in(t, check) })
 	}
+}
+
+func TestTheInboxOfAConversationDecidesOnTheOriginalToo(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		inbox := proto.CloneOf(r.node.Config().Inbox(gatewaytest.Inbox))
+		inbox.Redact = []string{"card"}
+		r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
+		c, address := r.begin()
+		r.takeIn(r.mail(ann, address, "It is 4000 0566 5566 5556"), gatewaytest.Other)
+		seqs := r.seqs(r.count(ann, 1)[0])
+		if kept := r.original(convID(c), seqs[len(seqs)-1]) != nil; len(seqs) != 2 || kept {
+			t.Errorf("messages %v, original of the last one: %t", seqs, kept)
+		}
+	})
 }
 
 // E-mails that differ only in the hidden digits count as one, so the stored hashes say nothing about these digits.

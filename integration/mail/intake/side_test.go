@@ -141,7 +141,7 @@ func TestTheCustomerAnswersTheCarrierWithoutAToken(t *testing.T) {
 
 func TestALongSideAnswerSurvivesAFailure(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
-		r.changeInbox(func(i *centre.Inbox) { i.Redact = []string{"card"} }, "redact")
+		r.changeInbox(func(i *centre.Inbox) { i.Redact, i.MailOriginals = []string{"card"}, "always" }, "redact")
 		c, _ := r.begin()
 		s := r.askCarrier(c)
 		body := "--b\n\n4000 0566 5566 5556 " + strings.Repeat("word ", 3000) + "\n"

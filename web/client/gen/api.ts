@@ -10505,7 +10505,7 @@ export interface components {
              */
             mail_messages?: number;
             /**
-             * @description Also store each e-mail as it arrived. Originals are never masked. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Also store each e-mail as it arrived. Originals are never masked. Default: unless_masked. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             mail_originals?: "always" | "unless_masked" | "never" | "";
@@ -12705,7 +12705,7 @@ export interface components {
              */
             mail_messages?: number;
             /**
-             * @description Also store each e-mail as it arrived. Originals are never masked. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Also store each e-mail as it arrived. Originals are never masked. Default: unless_masked. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             mail_originals?: "always" | "unless_masked" | "never" | "";

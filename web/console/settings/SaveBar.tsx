@@ -8,12 +8,10 @@ import { Icon } from '../ui/Icon';
 import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
-import { idOf, keyOf, kindOf, type Thing } from './model/config';
+import { idOf, kindOf, type Thing } from './model/config';
 import type { Edits } from './model/edits';
 import { field } from './model/fields';
-import { maskedWithOriginals } from './model/masking';
 import { shortened } from './model/retention';
-import { OriginalsConfirm } from './OriginalsConfirm';
 import { fieldId, pathOf } from './paths';
 import { ReplayChanges } from './ReplayChanges';
 import { RetentionConfirm } from './RetentionConfirm';
@@ -24,8 +22,8 @@ import { SavePanel } from './SavePanel';
 const REPLAYED = new Set(['settings', 'queue', 'agent', 'inbox']);
 
 /**
- * Returns a function that saves all changes, and the question that it asks before changes that erase conversations or
- * turn masking on; the caller renders it. If a field is invalid, the first such field gets the focus.
+ * Returns a function that saves all changes, and the question that it asks before changes that erase conversations;
+ * the caller renders it. If a field is invalid, the first such field gets the focus.
  */
 export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
   const editor = useEditor();
@@ -42,15 +40,6 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
       );
       setQuestion(null);
       if (!agreed) return false;
-    }
-    const masked = stored && edits.faults(stored).length === 0 ? maskedWithOriginals(stored, edits) : [];
-    if (masked.length > 0) {
-      const keep = await new Promise<string>((answer) =>
-        setQuestion(<OriginalsConfirm inboxes={masked} answer={answer} />),
-      );
-      setQuestion(null);
-      if (!keep) return false;
-      if (keep !== 'always') for (const { id } of masked) editor.set(keyOf('inbox', id), 'mail_originals', keep);
     }
     const n = editor.state.edits.count;
     const done = await editor.save();

@@ -85,7 +85,7 @@ func (o *objects) inbox(name, queue string) string {
 	return o.ensure(id.Inbox, "inboxes", name, func(i string) any {
 		return protocol.InboxConfig{
 			ID: i, Name: name, PublicName: o.namesOf(id.Inbox, name).public, Style: "messaging",
-			Queue: o.queue(queue), Redact: &[]string{redact.Card}, MailOriginals: new("unless_masked"),
+			Queue: o.queue(queue), Redact: &[]string{redact.Card},
 		}
 	})
 }

@@ -1094,9 +1094,6 @@ export const words = {
   redactHint: 'Die letzten vier Zeichen bleiben. Das gilt auch für Texte von Agenten, etwa Ihre eigene IBAN.',
   cardNumbers: 'Kartennummern',
   ibans: 'IBANs',
-  originalsAsk: 'Wann soll das Original einer E-Mail aufbewahrt werden?',
-  originalsUnmasked:
-    'Das Schwärzen wird für {inboxes} eingeschaltet. Ein Original wird so gespeichert, wie es ankam, und darin wird nichts geschwärzt. Bereits gespeicherte Originale bleiben.',
   retentionTitle: 'Aufbewahrung',
   retentionMeans:
     'Eine Frist gilt auch für Gespräche, die schon geschlossen sind. Das Löschen lässt sich nicht rückgängig machen.',

@@ -421,9 +421,6 @@ export const words = {
   redactHint: 'The last four characters stay visible. Agents’ messages are masked too.',
   cardNumbers: 'Card numbers',
   ibans: 'IBANs',
-  originalsAsk: 'When should the original of an e-mail be kept?',
-  originalsUnmasked:
-    'Masking will be turned on for {inboxes}. An original is stored as it arrived, and nothing is masked in it. Originals that are stored already stay.',
   retentionTitle: 'Retention',
   retentionMeans: 'Also applies to conversations that are already closed. Erasing cannot be undone.',
   retentionAsk: 'Erase older conversations permanently?',

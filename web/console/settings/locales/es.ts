@@ -1086,9 +1086,6 @@ export const words = {
     'Se conservan los cuatro últimos caracteres. También se aplica a lo que escriben los agentes, como tu propio IBAN.',
   cardNumbers: 'Números de tarjeta',
   ibans: 'IBAN',
-  originalsAsk: '¿Cuándo se debe conservar el original de un correo?',
-  originalsUnmasked:
-    'Se activará la ocultación en {inboxes}. Un original se guarda tal como llegó y en él no se oculta nada. Los originales ya guardados se conservan.',
   retentionTitle: 'Conservación',
   retentionMeans: 'El plazo también se aplica a las conversaciones ya cerradas. El borrado no se puede deshacer.',
   retentionAsk: '¿Borrar para siempre las conversaciones antiguas?',

@@ -1105,9 +1105,6 @@ export const words = {
     'Les quatre derniers caractères restent. Cela vaut aussi pour les textes des conseillers, comme votre propre IBAN.',
   cardNumbers: 'Numéros de carte',
   ibans: 'IBAN',
-  originalsAsk: 'Quand conserver l’original d’un e-mail ?',
-  originalsUnmasked:
-    'Le masquage sera activé pour {inboxes}. Un original est enregistré tel qu’il est arrivé, et rien n’y est masqué. Les originaux déjà enregistrés sont conservés.',
   retentionTitle: 'Conservation',
   retentionMeans: 'Une durée s’applique aussi aux conversations déjà fermées. L’effacement est irréversible.',
   retentionAsk: 'Effacer définitivement les anciennes conversations ?',

@@ -1063,9 +1063,6 @@ export const words = {
   redactHint: 'Ostatnie cztery znaki pozostają. Dotyczy to też tekstów konsultantów, np. Twojego numeru IBAN.',
   cardNumbers: 'Numery kart',
   ibans: 'Numery IBAN',
-  originalsAsk: 'Kiedy zachowywać oryginał e-maila?',
-  originalsUnmasked:
-    'Maskowanie zostanie włączone dla: {inboxes}. Oryginał jest zapisywany tak, jak przyszedł, i nic nie jest w nim maskowane. Zapisane już oryginały zostają.',
   retentionTitle: 'Przechowywanie',
   retentionMeans: 'Okres dotyczy też rozmów już zamkniętych. Usunięcia nie można cofnąć.',
   retentionAsk: 'Trwale usunąć starsze rozmowy?',

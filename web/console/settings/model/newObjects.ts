@@ -20,6 +20,5 @@ export function beginInbox(editor: SettingsEditor, queue: string, name = ''): Ke
     rating: true,
     remember_on_site: true,
     redact: ['card'],
-    mail_originals: 'unless_masked',
   });
 }
