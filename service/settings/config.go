@@ -148,7 +148,7 @@ func putInbox(ctx context.Context, x *service.Exec, b *protocol.PutInbox) (servi
 	if err == nil && b.Archived != nil && *b.Archived {
 		err = mayArchive(ctx, x, id.FromBytes(o.Id))
 	}
-	return p, cmp.Or(err, checkPatterns(o.RedactPatterns), checkLogo(o.Logo))
+	return p, cmp.Or(err, checkSites(x, o), checkPatterns(o.RedactPatterns), checkLogo(o.Logo))
 }
 
 // mayArchive refuses to archive an inbox with open conversations, whose customers would no longer see the answers.

@@ -350,7 +350,7 @@ func (s *Sender) link(i *centre.Inbox, v *conv.View) string {
 	if i.GetMailPage() != "" {
 		return i.MailPage
 	}
-	if u, err := url.Parse(v.Page); err == nil && u.Host != "" && slices.Contains(i.GetOrigins(), u.Scheme+"://"+u.Host) {
+	if u, err := url.Parse(v.Page); err == nil && i.Lists(centre.Origin(v.Page)) {
 		u.RawQuery, u.Fragment, u.User = "", "", nil // may contain what is nobody's business
 		return u.String()
 	}

@@ -2,6 +2,7 @@ package centrefile
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -248,9 +249,34 @@ func (m *matcher) read(e *entry) {
 	if e.old != nil {
 		m.keepNotified(e)
 	}
+	if m.wholeValues && e.kind.id == id.Inbox && e.values["origins"] != nil {
+		m.dropUnusableSites(e)
+	}
 	if e.old != nil && e.values["pool"] == nil && e.old.values["pool"] != nil { // a queue stays in its pool
 		e.values["pool"] = e.old.values["pool"]
 	}
+}
+
+// noSite is the address of no site (RFC 6761).
+const noSite = "https://site.invalid"
+
+// dropUnusableSites removes the allowed sites that match no page from an inbox of an export. Earlier releases have
+// stored such entries, and put_inbox refuses them. An empty list would allow every site, so noSite takes its place.
+func (m *matcher) dropUnusableSites(e *entry) {
+	var usable []any
+	for _, one := range e.values["origins"].([]any) {
+		site, _ := one.(string)
+		if centre.Site(site) == site {
+			usable = append(usable, site)
+			continue
+		}
+		m.notes = append(m.notes, fmt.Sprintf("The allowed site %q of the inbox %q matches no page, and is left out.",
+			site, e.label))
+	}
+	if usable == nil {
+		usable = []any{noSite}
+	}
+	e.values["origins"] = usable
 }
 
 // keepNotified reads notify: supervisors as the agent with that login, if that is whom the action notifies in the

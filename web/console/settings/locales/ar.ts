@@ -1396,6 +1396,7 @@ export const words = {
   standsTwice: '«{text}» مكرر في القائمة',
   rankRange: 'الرتبة من 1 إلى 100',
   needsScheme: '«{text}»: يجب أن يبدأ بـ https:// أو http://',
+  noWildcard: '«{text}»: أحرف البدل غير مدعومة، فاذكر كل موقع على حدة',
   onlyOrigin: '«{text}»: المخطط والمضيف فقط، مثل {origin}',
   noSiteAddress: '«{text}» ليس عنوان موقع مثل https://shop.example',
   aColour: 'لون مثل #0b6c80',

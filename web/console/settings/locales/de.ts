@@ -1486,6 +1486,7 @@ export const words = {
   standsTwice: '„{text}“ steht doppelt in der Liste',
   rankRange: 'Ein Rang ist von 1 bis 100',
   needsScheme: '„{text}“: muss mit https:// oder http:// beginnen',
+  noWildcard: '„{text}“: Platzhalter werden nicht unterstützt, geben Sie jede Website einzeln an',
   onlyOrigin: '„{text}“: nur Schema und Host, etwa {origin}',
   noSiteAddress: '„{text}“ ist keine Adresse einer Website wie https://shop.example',
   aColour: 'Eine Farbe wie #0b6c80',

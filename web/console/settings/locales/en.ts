@@ -800,6 +800,7 @@ export const words = {
   standsTwice: '“{text}” is in the list twice',
   rankRange: 'A rank is from 1 to 100',
   needsScheme: '“{text}”: must begin with https:// or http://',
+  noWildcard: '“{text}”: wildcards are not supported, so list each site',
   onlyOrigin: '“{text}”: only scheme and host, such as {origin}',
   noSiteAddress: '“{text}” is not the address of a site, such as https://shop.example',
   aColour: 'Enter a colour, such as #0b6c80',

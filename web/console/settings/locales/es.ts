@@ -1471,6 +1471,7 @@ export const words = {
   standsTwice: '«{text}» está dos veces en la lista',
   rankRange: 'Un rango va de 1 a 100',
   needsScheme: '«{text}»: debe empezar por https:// o http://',
+  noWildcard: '«{text}»: no se admiten comodines, indica cada sitio',
   onlyOrigin: '«{text}»: solo esquema y host, como {origin}',
   noSiteAddress: '«{text}» no es la dirección de un sitio, como https://shop.example',
   aColour: 'Un color como #0b6c80',

@@ -1494,6 +1494,7 @@ export const words = {
   standsTwice: '« {text} » figure deux fois dans la liste',
   rankRange: 'Un rang va de 1 à 100',
   needsScheme: '« {text} » : doit commencer par https:// ou http://',
+  noWildcard: '« {text} » : les jokers ne sont pas pris en charge, indiquez chaque site',
   onlyOrigin: '« {text} » : seulement le schéma et l’hôte, comme {origin}',
   noSiteAddress: '« {text} » n’est pas l’adresse d’un site comme https://shop.example',
   aColour: 'Une couleur comme #0b6c80',

@@ -1444,6 +1444,7 @@ export const words = {
   standsTwice: '„{text}” występuje na liście dwa razy',
   rankRange: 'Ranga to liczba od 1 do 100',
   needsScheme: '„{text}”: musi zaczynać się od https:// lub http://',
+  noWildcard: '„{text}”: symbole wieloznaczne nie są obsługiwane, podaj każdą witrynę osobno',
   onlyOrigin: '„{text}”: tylko schemat i host, na przykład {origin}',
   noSiteAddress: '„{text}” to nie adres witryny, taki jak https://shop.example',
   aColour: 'Kolor, na przykład #0b6c80',

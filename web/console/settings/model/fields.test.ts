@@ -116,6 +116,7 @@ test('a site is what a browser sends as origin', () => {
   expect(['https://shop.example', 'http://localhost:8080'].map(originFault)).toEqual(['', '']);
   expect(originFault('https://shop.example/')).toContain('only scheme and host, such as https://shop.example');
   expect(originFault('https://Shop.example')).toContain('only scheme and host');
+  expect(originFault('https://*.shop.example')).toContain('list each site');
   expect(originFault('ftp://x')).toContain('must begin with');
   expect(originFault('shop.example')).toContain('not the address of a site');
 });

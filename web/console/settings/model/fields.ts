@@ -312,6 +312,7 @@ function skills(s: Setting): Behaviour {
 
 /** Checks that the text is what a browser sends as Origin: scheme, host and port in lower case, and nothing else. */
 export function originFault(typed: string): string {
+  if (typed.includes('*')) return t('noWildcard', { text: typed });
   try {
     const u = new URL(typed);
     if (!/^https?:$/.test(u.protocol)) return t('needsScheme', { text: typed });
