@@ -46,7 +46,7 @@ func ConnectMail(ctx context.Context, to Asker, c *centre.Config, account MailAc
 		box.Smtp.Server = &centre.MailServer{
 			Host: MailHost, Port: int32(account.Port), Security: centre.MailPlain,
 		}
-		box.Push = &centre.MailPush{Secret: account.Secret}
+		box.Push = &centre.MailPush{Secret: account.Secret, CheckedBy: centre.CheckedByNone}
 		if proto.Equal(box, old) { // another node was first
 			continue
 		}

@@ -1282,7 +1282,7 @@ type Imap struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Server        *MailServer            `protobuf:"bytes,1,opt,name=server,proto3" json:"server,omitempty"`
 	Folder        string                 `protobuf:"bytes,2,opt,name=folder,proto3" json:"folder,omitempty"`                          // empty = INBOX
-	CheckedBy     string                 `protobuf:"bytes,130,opt,name=checked_by,json=checkedBy,proto3" json:"checked_by,omitempty"` // name in the Authentication-Results of the own server; empty = senders are not checked
+	CheckedBy     string                 `protobuf:"bytes,130,opt,name=checked_by,json=checkedBy,proto3" json:"checked_by,omitempty"` // name in the Authentication-Results of the own server, or none; empty = see Imap.Checker
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

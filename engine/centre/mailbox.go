@@ -33,7 +33,7 @@ const minPushSecret = 16
 
 // Over returns the account that follows when m is put over the present one. Parts that m does not have, and secrets that it leaves out, are those
 // of old. A secret is kept only for the server and the user for whom it was entered: otherwise it could be read by having it sent to
-// a server of one's own.
+// a server of one's own. checked_by is kept for the same server, so that a new password does not end the checks.
 func (m *Mailbox) Over(old *Mailbox) *Mailbox {
 	n := proto.CloneOf(m)
 	if n.Smtp == nil {
@@ -51,6 +51,9 @@ func (m *Mailbox) Over(old *Mailbox) *Mailbox {
 		n.Imap = old.GetImap()
 	} else {
 		n.Imap.Server = n.Imap.Server.over(old.GetImap().GetServer())
+		if n.Imap.CheckedBy == "" && strings.EqualFold(n.Imap.Server.GetHost(), old.GetImap().GetServer().GetHost()) {
+			n.Imap.CheckedBy = old.GetImap().GetCheckedBy()
+		}
 		if n.Imap.Server.GetHost() == "" {
 			n.Imap = nil
 		}
@@ -64,8 +67,9 @@ func (m *Mailbox) Over(old *Mailbox) *Mailbox {
 		n.Push = old.GetPush()
 	case n.Push.Secret == "" && n.Push.CheckedBy == "":
 		n.Push = nil
-	case n.Push.Secret == "":
-		n.Push.Secret = old.GetPush().GetSecret()
+	default:
+		n.Push.Secret = cmp.Or(n.Push.Secret, old.GetPush().GetSecret())
+		n.Push.CheckedBy = cmp.Or(n.Push.CheckedBy, old.GetPush().GetCheckedBy())
 	}
 	return n
 }

@@ -19,3 +19,24 @@ func TestCheckedByKeepsTheSecretOfAPush(t *testing.T) {
 		t.Errorf("not removed: %v", got)
 	}
 }
+
+func TestCheckedByStaysForItsServer(t *testing.T) {
+	imap := func(host, checkedBy string) *centre.Imap {
+		return &centre.Imap{Server: &centre.MailServer{Host: host}, CheckedBy: checkedBy}
+	}
+	const own = "mx.shop.example"
+	old := &centre.Mailbox{Imap: imap("imap.shop.example", own), Push: &centre.MailPush{Secret: "old", CheckedBy: own}}
+	for _, tt := range []struct{ name, host, checkedBy, want string }{
+		{"left out", "imap.shop.example", "", own},
+		{"turned off", "imap.shop.example", "none", "none"},
+		{"another server", "imap.other.example", "", ""},
+		{"Google", "IMAP.gmail.com.", "", "mx.google.com"},
+		{"Microsoft", "outlook.office365.com", "", "mx.microsoft.com"},
+		{"turned off at Google", "imap.gmail.com", "none", "none"},
+	} {
+		m := (&centre.Mailbox{Imap: imap(tt.host, tt.checkedBy), Push: &centre.MailPush{Secret: "new"}}).Over(old)
+		if m.Imap.Checker() != tt.want || m.Push.CheckedBy != own || m.LacksChecker() != (tt.want == "") {
+			t.Errorf("%s: %v is checked by %q, want %q", tt.name, m, m.Imap.Checker(), tt.want)
+		}
+	}
+}

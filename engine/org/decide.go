@@ -229,6 +229,10 @@ func (c *change) writable(version uint32) error {
 	if version < 7 && embeddings.GetWaitMs() != 0 {
 		return entity.ErrClusterVersion
 	}
+	mailbox, _ := c.object.(*centre.Mailbox)
+	if version < centre.CheckedByNoneSince && mailbox.DeclinesChecks() {
+		return entity.ErrClusterVersion
+	}
 	inbox, _ := c.object.(*centre.Inbox)
 	if version < 4 && slices.ContainsFunc(inbox.GetTopics(), func(t *centre.Topic) bool { return len(t.Skills) > 0 }) {
 		return entity.ErrClusterVersion

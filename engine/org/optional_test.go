@@ -62,12 +62,14 @@ func TestSettingsWaitForTheClusterVersion(t *testing.T) {
 		bot := &centre.Integration{Id: []byte("the id of a bot."), Name: "Ada", Kind: &centre.Integration_Bot{Bot: &centre.Bot{Assistant: a}}}
 		return &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true}
 	}
+	unchecked := aMailbox()
+	unchecked.Imap.CheckedBy = centre.CheckedByNone
 	for _, tt := range []struct {
 		name    string
 		command *cfg.Command
 		since   uint32
 	}{
-		{"pull_only", put(q), 3}, {"proactive", put(i), 2},
+		{"pull_only", put(q), 3}, {"proactive", put(i), 2}, {"checked_by: none", put(unchecked), 8},
 		{"assistant", assistant(0, ""), 4}, {"model.max_tokens", assistant(4096, ""), 5}, {"model.extra_body", assistant(0, `{"seed":1}`), 5},
 	} {
 		for version := uint32(1); version <= entity.Version; version++ {

@@ -2,7 +2,7 @@ package protocol
 
 // MailboxesOK is the answer to mailboxes.
 type MailboxesOK struct {
-	Mailboxes []Mailbox `json:"mailboxes" doc:"those that are read by IMAP, cannot send or were tested; supervisors get those of the inboxes whose queues they see"`
+	Mailboxes []Mailbox `json:"mailboxes" doc:"those that are read by IMAP, cannot send, were tested or lack checked_by; supervisors get those of the inboxes whose queues they see"`
 	Partial   bool      `json:"partial,omitempty" doc:"part of the cluster did not answer, so mailboxes are missing"`
 }
 
@@ -14,6 +14,8 @@ type Mailbox struct {
 	Why          string        `json:"why,omitempty" doc:"to administrators: the error of the last attempt"`
 	Held         []UntakenMail `json:"held,omitempty" doc:"tried again later, oldest first"`
 	LeftOut      []UntakenMail `json:"left_out,omitempty" doc:"the last 20 that were refused, oldest first"`
+
+	Unchecked bool `json:"unchecked,omitempty" doc:"to administrators: it receives e-mail, and checked_by is neither set nor known"`
 
 	NotSendingSince int64      `json:"not_sending_since,omitempty" doc:"since when the server refuses the account that sends; its e-mails wait"`
 	NotSendingWhy   string     `json:"not_sending_why,omitempty" doc:"to administrators: the answer of the server"`

@@ -23,7 +23,8 @@ func mailboxes(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protoc
 	ok := &protocol.MailboxesOK{Mailboxes: []protocol.Mailbox{}}
 	for inbox, account := range c.Mailboxes {
 		queue := id.FromBytes(c.Inbox(inbox).GetQueue())
-		if account.Imap == nil && account.Smtp == nil || !admin && !c.Sees(x.Caller.ID, queue) {
+		unchecked := admin && account.LacksChecker()
+		if account.Imap == nil && account.Smtp == nil && !unchecked || !admin && !c.Sees(x.Caller.ID, queue) {
 			continue
 		}
 		v, err := service.Load[*mbx.View](ctx, x.Backend, id.Ref{Kind: id.Mailbox, ID: inbox})
@@ -33,6 +34,7 @@ func mailboxes(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protoc
 		}
 		m := protocol.Mailbox{
 			Inbox: protocol.Named{ID: id.Format(id.Inbox, inbox), Name: c.Inbox(inbox).GetName()}, Queue: id.Format(id.Queue, queue),
+			Unchecked: unchecked,
 		}
 		if t := v.ReplyTest; t != nil && admin && account.Smtp != nil {
 			m.ReplyTest = &protocol.ReplyTest{SentAt: t.Sent, Arrived: t.Arrived, Failure: t.Failure}
@@ -41,7 +43,7 @@ func mailboxes(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protoc
 			m.NotSendingSince, m.NotSendingWhy = v.SendTrouble.GetSince(), why(v.SendTrouble.GetWhy())
 		}
 		if account.Imap == nil {
-			if m.NotSendingSince != 0 || m.ReplyTest != nil {
+			if m.NotSendingSince != 0 || m.ReplyTest != nil || unchecked {
 				ok.Mailboxes = append(ok.Mailboxes, m)
 			}
 			continue

@@ -56,3 +56,30 @@ func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {
 		}
 	})
 }
+
+func TestAMailboxIsUncheckedUntilSomebodyDecides(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		imap := func(host, checkedBy string) *protocol.IMAP {
+			return &protocol.IMAP{Host: host, User: "help", Password: "x", CheckedBy: checkedBy}
+		}
+		for _, step := range []struct {
+			name string
+			put  protocol.PutMail
+			want bool
+		}{
+			{"only HTTP", protocol.PutMail{Push: &protocol.MailPush{Secret: "sixteen characters"}}, true},
+			{"HTTP with a name", protocol.PutMail{Push: &protocol.MailPush{CheckedBy: "mx.example"}}, false},
+			{"an unknown host", protocol.PutMail{IMAP: imap("mail.example", "")}, true},
+			{"no checks", protocol.PutMail{IMAP: imap("mail.example", "none")}, false},
+			{"a new password", protocol.PutMail{IMAP: imap("mail.example", "")}, false},
+			{"another host", protocol.PutMail{IMAP: imap("other.example", "")}, true},
+		} {
+			step.put.Inbox = id.Format(id.Inbox, demo.OpenInbox)
+			Do[protocol.VersionOK](h.Agent(3), "put_mail", step.put)
+			all := Do[protocol.MailboxesOK](h.Agent(3), "mailboxes", protocol.Empty{}).Mailboxes
+			if got := len(all) == 1 && all[0].Unchecked; got != step.want {
+				t.Errorf("%s: %+v", step.name, all)
+			}
+		}
+	})
+}

@@ -42,7 +42,7 @@ const account = (password, from = 'help@shop.example') => {
   return centre.agents.Lindiwe.call('put_mail', {
     inbox,
     smtp: { ...server, port: centre.mail.smtp, from },
-    imap: { ...server, port: centre.mail.imap },
+    imap: { ...server, port: centre.mail.imap, checked_by: 'none' },
   });
 };
 
@@ -93,6 +93,10 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
   await receiving.getByText('More settings').click();
   await field(receiving, 'Port').fill(String(centre.mail.imap));
   await button(receiving, 'Save account').click();
+  await receiving.getByText('Enter the name of the server, or choose').waitFor();
+  await shot(boss, 'senders');
+  await receiving.getByLabel('Do not check senders').check();
+  await button(receiving, 'Save account').click();
   await receiving.getByText('The server refuses the sign-in').waitFor();
   await field(receiving, 'Password').fill('right');
   await field(receiving, 'Password').press('Enter');
@@ -112,6 +116,26 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
   await field(sending, 'Server').waitFor();
   await narrow(boss, 'on a phone');
   await shot(boss, 'phone');
+});
+
+test('ci: a mailbox whose senders nobody checks needs attention until its server is named', async () => {
+  const { Lindiwe } = centre.agents;
+  await Lindiwe.call('put_mail', { inbox, push: { secret: 'sixteen characters' } });
+  const boss = await signedIn('Lindiwe', { viewport: { width: 1360, height: 1100 } });
+  const { page } = boss;
+  await page.goto(`${centre.url}/wall`);
+  await page.getByText(/^No server is set to check the senders/).waitFor();
+  await shot(boss, 'unchecked-wall');
+  await page.getByRole('link', { name: /^E-mail settings/ }).click();
+  await page.getByText(/^No server is set to check senders/).waitFor();
+  await page.getByRole('heading', { name: 'Receiving by HTTP' }).click();
+  const push = page.getByRole('group', { name: 'Receiving by HTTP' });
+  await push.getByLabel('Name of the server that checks senders').fill('mx.shop.example');
+  await accessible(boss, 'the check of senders');
+  await shot(boss, 'unchecked');
+  await push.getByRole('button', { name: 'Save account' }).click();
+  await page.getByText('No delivery problems.').waitFor();
+  await Lindiwe.call('put_mail', { inbox, push: {} });
 });
 
 test('ci: a conversation is sent by its agent and by its customer, without notes', async () => {

@@ -368,7 +368,7 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 		return errMayBeErased, nil
 	}
 	for began := s.Now(); ; {
-		err := s.Take(ctx, s.inbox, m.raw, s.config.CheckedBy)
+		err := s.Take(ctx, s.inbox, m.raw, s.config.Checker())
 		switch {
 		case err == nil:
 			return nil, nil

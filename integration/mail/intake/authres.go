@@ -4,8 +4,45 @@ import (
 	"regexp"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/integration/mail/receive"
 )
+
+// doubtful reports whether the From of a message may be forged. checkedBy is as in Take.
+func doubtful(m *receive.Mail, checkedBy string) bool {
+	switch checkedBy {
+	case centre.CheckedByNone:
+		return false
+	case "":
+		return failsDMARC(m)
+	}
+	return !authentic(m, checkedBy)
+}
+
+// namesServer reports whether checkedBy is the name of a server.
+func namesServer(checkedBy string) bool { return checkedBy != "" && checkedBy != centre.CheckedByNone }
+
+// failsDMARC reports whether the newest result of DMARC for the sender's domain is a failure, whichever server has
+// written it. A failure can be believed without the name of the server, because a sender gains nothing by adding one.
+func failsDMARC(m *receive.Mail) bool {
+	for _, h := range m.Trace {
+		if h.Received {
+			continue
+		}
+		_, results, _ := parseResults(h.Value)
+		for _, r := range results {
+			checked := r.props["header.from"]
+			if r.method == "dmarc" && (checked == "" || aligned(checked, senderDomain(m))) {
+				return r.value == "fail"
+			}
+		}
+	}
+	return false
+}
+
+func senderDomain(m *receive.Mail) string {
+	return m.From.Address[strings.LastIndexByte(m.From.Address, '@')+1:]
+}
 
 // authentic reports whether the own server has confirmed the domain of a sender: by DMARC, or where the domain has no policy, by SPF or DKIM for
 // the same domain. server is the name with which its Authentication-Results begin (RFC 8601).
@@ -13,9 +50,10 @@ import (
 // Senders can add such headers too, and those stand below the real ones. So the newest header of the server counts, and with one header for
 // each filter also those that follow it before the next Received, each only for the methods that no newer one has reported.
 func authentic(m *receive.Mail, server string) bool {
-	domain := m.From.Address[strings.LastIndexByte(m.From.Address, '@')+1:]
+	domain := senderDomain(m)
 	reported, confirmed, own := map[string]bool{}, false, false
-	oneHeader := microsoft.MatchString(server) || strings.EqualFold(server, google) // so any header below is the sender's
+	// Microsoft and Google write one header, so any header below it is the sender's.
+	oneHeader := microsoft.MatchString(server) || strings.EqualFold(server, centre.CheckedByGoogle)
 	for _, h := range m.Trace {
 		if h.Received && own {
 			break
@@ -57,9 +95,6 @@ func authentic(m *receive.Mail, server string) bool {
 	}
 	return confirmed
 }
-
-// google is the name of Google's servers, which write one header.
-const google = "mx.google.com"
 
 // microsoft matches the names of Microsoft 365, which writes one header and leaves out its name.
 var microsoft = regexp.MustCompile(`(?i)(^|\.)(microsoft|outlook|office365)\.com$`)

@@ -85,7 +85,8 @@ const (
 )
 
 // Take gives a message to its conversation, begins a ticket with it, or sets it aside. A message that is taken again changes nothing. checkedBy
-// is the name under which the own server reports the result of its checks; empty = senders are not checked.
+// is the name under which the own server reports the result of its checks, or centre.CheckedByNone. If it is
+// empty, only a sender for whom a failure of DMARC is reported is unconfirmed.
 //
 // Errors: *Refused; *Held if only this message has to wait. After any other error, the message has to be taken again.
 func (i *Intake) Take(ctx context.Context, inbox id.ID, raw []byte, checkedBy string) error {
@@ -142,7 +143,7 @@ func (t *taken) read() *aside {
 	from.Address, _ = contact.NormaliseEmail(from.Address) // one that is not valid becomes empty
 	from.Name = t.mask(from.Name)
 	t.from = from
-	if t.checkedBy != "" && t.forward == nil && !(direct && authentic(m, t.checkedBy)) {
+	if t.forward == nil && (doubtful(m, t.checkedBy) || !direct && namesServer(t.checkedBy)) {
 		t.doubt = conv.DoubtForged
 	}
 	return nil

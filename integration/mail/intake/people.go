@@ -87,7 +87,7 @@ const maxForwards = 3
 // Before cluster version 4 it returns m, because a node of an older release would drop what the agent has written.
 func (i *Intake) unwrap(inbox id.ID, m *receive.Mail, checkedBy string) (*receive.Mail, *forward) {
 	agent := i.agentAt(m.From.Address)
-	if agent == nil || i.Service.Backend.ClusterVersion() < 4 || checkedBy != "" && !authentic(m, checkedBy) {
+	if agent == nil || i.Service.Backend.ClusterVersion() < 4 || doubtful(m, checkedBy) {
 		return m, nil
 	}
 	var comments []string

@@ -147,6 +147,7 @@ func (c *Connector) Complete(ctx context.Context, by id.ID, sealed, state, code 
 		user = f.Address
 	}
 	m.Imap.Server = server(p.IMAP, user)
+	m.Imap.CheckedBy = m.Imap.Checker()
 	return m, nil
 }
 

@@ -10247,7 +10247,7 @@ export interface components {
             zone?: string;
         };
         IMAP: {
-            /** @description name in the Authentication-Results of the server that checks senders; left out: they are not checked */
+            /** @description name in the Authentication-Results of the server that checks senders, or none to accept all senders. Left out: as it is if host is the same, or else that of Microsoft 365 or Google for their hosts. Without it, only a failure of DMARC makes a sender unconfirmed */
             checked_by?: string;
             /** @description left out: INBOX */
             folder?: string;
@@ -11340,7 +11340,7 @@ export interface components {
             to?: string[];
         };
         MailPush: {
-            /** @description as in imap */
+            /** @description as in imap; left out beside secret: as before */
             checked_by?: string;
             /** @description signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before */
             secret?: string;
@@ -11367,11 +11367,13 @@ export interface components {
             queue: string;
             /** @description to administrators: the last e-mail that test_mail has sent to the reply address */
             reply_test?: components["schemas"]["ReplyTest"];
+            /** @description to administrators: it receives e-mail, and checked_by is neither set nor known */
+            unchecked?: boolean;
             /** @description to administrators: the error of the last attempt */
             why?: string;
         };
         MailboxesOK: {
-            /** @description those that are read by IMAP, cannot send or were tested; supervisors get those of the inboxes whose queues they see */
+            /** @description those that are read by IMAP, cannot send, were tested or lack checked_by; supervisors get those of the inboxes whose queues they see */
             mailboxes: components["schemas"]["Mailbox"][];
             /** @description part of the cluster did not answer, so mailboxes are missing */
             partial?: boolean;

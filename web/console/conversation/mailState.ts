@@ -19,6 +19,8 @@ export interface Mailbox {
   why?: string;
   not_sending_since?: number;
   not_sending_why?: string;
+  /** Nobody has said who checks its senders. Only administrators get it. */
+  unchecked?: boolean;
   held?: Untaken[];
   left_out?: Untaken[];
 }

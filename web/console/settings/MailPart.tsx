@@ -11,7 +11,9 @@ import { MailConnect } from './MailConnect';
 import { MailFindings } from './MailFindings';
 import { MailProblems } from './MailProblems';
 import type { Inbox, Key, Mail, MailFinding, MailPreview } from './model/config';
+import { checkDraft, type CheckDraft, checkedBy } from './model/senderCheck';
 import { Section } from './Section';
+import { PushSenderCheck, SenderCheck } from './SenderCheck';
 
 interface Said {
   bad: boolean;
@@ -57,6 +59,11 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
           <Account key={inbox.id} inbox={inbox.id} part="imap" account={account} />
         </Section>
       )}
+      {account?.push && (
+        <Section id="push" title={t('mailByHttp')} summary={pushSummary(account.push.checked_by)}>
+          <PushSenderCheck key={inbox.id} inbox={inbox.id} stored={account.push.checked_by} />
+        </Section>
+      )}
       <Group
         id="third-parties"
         title={t('mailThirdParties')}
@@ -86,6 +93,11 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
   );
 }
 
+function pushSummary(stored: string | undefined): string {
+  const { name, off } = checkDraft(stored);
+  return off ? t('mailNoCheck') : name || t('notSet');
+}
+
 /**
  * The account that sends or reads e-mail, with its test. Its secrets cannot be loaded, so it is not one of the edits of
  * the page, and its own button saves it.
@@ -98,6 +110,8 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
   const smtp = part === 'smtp' ? account?.smtp : undefined;
   const [round, setRound] = useState(0); // the fields begin again with what was saved
   const [security, setSecurity] = useState<string>(old?.security ?? 'tls');
+  const [typedCheck, setTypedCheck] = useState<CheckDraft>();
+  const senderCheck = typedCheck ?? checkDraft(account?.imap?.checked_by);
   const [changed, setChanged] = useState(false);
   const [busy, setBusy] = useState(false);
   const [fault, setFault] = useState('');
@@ -134,6 +148,7 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
       await editor.load();
       setRound((n) => n + 1);
       setChanged(false);
+      setTypedCheck(undefined);
       setSaid({ bad: false, words: t(done) });
     });
   const save = async () => {
@@ -145,6 +160,12 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
     }
     if (!value.host) return blame('host'); // without a server, the account would be removed
     if (value.password && !value.user) return blame('user');
+    if (part === 'imap') {
+      value.checked_by = checkedBy(senderCheck, String(value.host));
+      // A stored mailbox without the setting is listed as a problem, and its password can still be changed.
+      const asStored = value.host === old?.host && !account?.imap?.checked_by;
+      if (!value.checked_by && !asStored) return blame('checked_by');
+    }
     if (old?.oauth && !value.password) value.oauth = old.oauth;
     return put(value, 'mailSaved');
   };
@@ -238,13 +259,20 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
           placeholder: old?.user ? t(old.oauth ? 'mailByOAuth' : 'mailKept') : undefined,
         })}
         {part === 'smtp' && encryption}
+        {part === 'imap' && (
+          <SenderCheck
+            part="imap"
+            value={senderCheck}
+            change={setTypedCheck}
+            fault={fault === 'checked_by' ? t('mailCheckNeeded') : ''}
+          />
+        )}
         <details className="wide">
           <summary>{t('mailMore')}</summary>
           <div className="mailform">
             {part === 'imap' && port}
             {part === 'imap' && encryption}
             {part === 'imap' && field('folder', 'mailFolder', { placeholder: 'INBOX' })}
-            {part === 'imap' && field('checked_by', 'mailCheckedBy', { placeholder: 'mx.shop.example' })}
             {part === 'smtp' && field('dkim_selector', 'mailSelector')}
             {part === 'smtp' && (
               <div className="wide">

@@ -15,10 +15,11 @@ const UNSENT_MOST = 10;
 export function MailProblems({ inbox }: { inbox: string }) {
   const state = useMailState({ inbox });
   const unsent = state?.unsent.filter(hasUnsentMail) ?? [];
-  const { failing_since: since, why, held = [], left_out: leftOut = [] } = state?.mailboxes[0] ?? {};
+  const { failing_since: since, why, held = [], left_out: leftOut = [], unchecked } = state?.mailboxes[0] ?? {};
   const { not_sending_since: paused, not_sending_why: whyPaused } = state?.mailboxes[0] ?? {};
   const none =
     !state?.partial &&
+    !unchecked &&
     paused === undefined &&
     since === undefined &&
     unsent.length + held.length + leftOut.length === 0;
@@ -33,6 +34,7 @@ export function MailProblems({ inbox }: { inbox: string }) {
             <Incoming bad words={t('mailNotSending', { time: moment(paused) })} why={whyPaused} />
           )}
           {since !== undefined && <Incoming bad words={t('mailboxFailing', { time: moment(since) })} why={why} />}
+          {unchecked && <Incoming words={t('mailUnchecked')} why={undefined} />}
           {held.map((m) => (
             <Incoming key={m.uid} bad words={t('mailHeld', { time: moment(m.at) })} why={m.why} />
           ))}

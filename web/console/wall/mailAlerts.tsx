@@ -20,11 +20,11 @@ const UNSENT_MOST = 5;
 /** The page formats the name. */
 const name = '{name}';
 
-/** Accounts that cannot send, cannot be read or hold messages, then conversations whose replies are not sent. */
+/** Accounts that cannot send, cannot be read, check no senders or hold messages, then unsent replies. */
 export function mailAlerts(state: MailState | null, scope: Scope | undefined, administrator: boolean): MailNeed[] {
   const out: MailNeed[] = [];
   if (!state) return out;
-  for (const { inbox, failing_since: since, not_sending_since: paused, held } of state.mailboxes) {
+  for (const { inbox, failing_since: since, not_sending_since: paused, held, unchecked } of state.mailboxes) {
     const act = administrator && (
       <Link className="btn sm" to={`/settings/inboxes/${inbox.id}/mail`}>
         {t('mailSettings')}
@@ -44,6 +44,8 @@ export function mailAlerts(state: MailState | null, scope: Scope | undefined, ad
       });
     if (since !== undefined)
       out.push({ ...mailbox, key: `mailbox-${inbox.id}`, tone: 'bad', words: t('needMailbox', { name }), since });
+    if (unchecked)
+      out.push({ ...mailbox, key: `unchecked-${inbox.id}`, tone: 'warn', words: t('needSenderCheck', { name }) });
     if (held)
       out.push({
         ...mailbox,

@@ -248,12 +248,27 @@ func (m *matcher) read(e *entry) {
 	e.faulty = len(*m.faults) > before
 	if e.old != nil {
 		m.keepNotified(e)
+		keepCheckedBy(e.values, e.old.values)
 	}
 	if m.wholeValues && e.kind.id == id.Inbox && e.values["origins"] != nil {
 		m.dropUnusableSites(e)
 	}
 	if e.old != nil && e.values["pool"] == nil && e.old.values["pool"] != nil { // a queue stays in its pool
 		e.values["pool"] = e.old.values["pool"]
+	}
+}
+
+// keepCheckedBy gives the parts of a mail account that lack the key checked_by the stored value, as put_mail does.
+func keepCheckedBy(account, old values) {
+	for _, name := range []string{"imap", "push"} {
+		part, _ := account[name].(values)
+		stored, _ := old[name].(values)
+		host, _ := part["host"].(string)
+		storedHost, _ := stored["host"].(string)
+		sameServer := len(part) > 0 && strings.EqualFold(host, storedHost)
+		if sameServer && part["checked_by"] == nil && stored["checked_by"] != nil {
+			part["checked_by"] = stored["checked_by"]
+		}
 	}
 }
 

@@ -166,6 +166,7 @@ export const words = {
   moreUnsent: 'Weitere Gespräche haben Antworten, die nicht gesendet sind.',
   needMailbox: 'Das Postfach von {name} ist nicht lesbar. Neue E-Mails kommen nicht an.',
   needSending: 'Der Mailserver lehnt das Konto von {name} ab. Die E-Mails werden später gesendet.',
+  needSenderCheck: 'Für E-Mails an {name} ist kein Server festgelegt, der die Absender prüft',
   needHeld: 'E-Mails an {name}, die noch nicht empfangen werden konnten und erneut versucht werden: {n}',
   mailSettings: 'E-Mail-Einstellungen',
   needMailWaits: 'E-Mails von {name}, die auf den Versand warten: {n}',

@@ -163,6 +163,7 @@ export const words = {
   moreUnsent: 'More conversations have replies that are not sent.',
   needMailbox: 'The mailbox of {name} cannot be read. New e-mails do not arrive.',
   needSending: 'The mail server refuses the account of {name}. Its e-mails are sent later.',
+  needSenderCheck: 'No server is set to check the senders of e-mails to {name}',
   needHeld: 'E-mails to {name} that could not be received yet and are tried again: {n}',
   mailSettings: 'E-mail settings',
   needMailWaits: 'E-mails of {name} that wait to be sent: {n}',

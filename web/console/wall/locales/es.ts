@@ -165,6 +165,7 @@ export const words = {
   moreUnsent: 'Otras conversaciones tienen respuestas sin enviar.',
   needMailbox: 'No se puede leer el buzón de {name}. Los correos nuevos no llegan.',
   needSending: 'El servidor de correo rechaza la cuenta de {name}. Sus correos se enviarán más tarde.',
+  needSenderCheck: 'No se ha definido un servidor que compruebe los remitentes de los correos para {name}',
   needHeld: 'Correos para {name} que aún no se han podido recibir y se reintentarán: {n}',
   mailSettings: 'Ajustes del correo',
   needMailWaits: 'Correos de {name} pendientes de envío: {n}',

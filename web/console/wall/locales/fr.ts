@@ -166,6 +166,7 @@ export const words = {
   moreUnsent: 'D’autres conversations ont des réponses non envoyées.',
   needMailbox: 'La boîte aux lettres de {name} ne peut pas être lue. Les nouveaux e-mails n’arrivent pas.',
   needSending: 'Le serveur de messagerie refuse le compte de {name}. Ses e-mails seront envoyés plus tard.',
+  needSenderCheck: 'Aucun serveur n’est défini pour vérifier les expéditeurs des e-mails pour {name}',
   needHeld: 'E-mails pour {name} qui n’ont pas encore pu être reçus et seront réessayés : {n}',
   mailSettings: 'Réglages des e-mails',
   needMailWaits: 'E-mails de {name} en attente d’envoi : {n}',

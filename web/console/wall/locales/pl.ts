@@ -179,6 +179,7 @@ export const words = {
   moreUnsent: 'Inne rozmowy też mają niewysłane odpowiedzi.',
   needMailbox: 'Nie można odczytać skrzynki pocztowej: {name}. Nowe e-maile nie docierają.',
   needSending: 'Serwer poczty odrzuca konto skrzynki {name}. Jego e-maile zostaną wysłane później.',
+  needSenderCheck: 'Nie ustawiono serwera, który sprawdza nadawców e-maili do skrzynki {name}',
   needHeld: 'E-maile do skrzynki {name}, których nie udało się jeszcze odebrać (próby są ponawiane): {n}',
   mailSettings: 'Ustawienia e-maili',
   needMailWaits: 'E-maile skrzynki {name} czekające na wysłanie: {n}',
