@@ -50,7 +50,7 @@ func (c *releasedToolCalls) putAssistant(
 	order := json.RawMessage(`{"type":"object","properties":{"order":{"type":"string","title":"Order"}}}`)
 	cancel := protocol.Tool{
 		Name: "cancel_order", Description: "Changes an order.", URL: shop.URL, Parameters: order,
-		Public: true, Changes: true,
+		Public: true, Changes: new(true),
 	}
 	refund := cancel
 	refund.Name, refund.Approval = "refund_order", true

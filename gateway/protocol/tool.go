@@ -9,7 +9,7 @@ type Tool struct {
 	URL         string          `json:"url" doc:"gets a signed POST for each call"`
 	Parameters  json.RawMessage `json:"parameters,omitempty" doc:"the JSON schema of an object, up to 4,000 characters; default: no arguments. Customers read its titles when they confirm a change"`
 	Public      bool            `json:"public,omitempty" doc:"customers can use it without signing in or entering a code"`
-	Changes     bool            `json:"changes,omitempty" doc:"it changes something, so the customer has to confirm each call"`
+	Changes     *bool           `json:"changes,omitempty" doc:"true: it changes something, so the customer has to confirm each call; false: it only reads. Left out: as in the stored tool of this name, and true for a new tool"`
 	Approval    bool            `json:"approval,omitempty" doc:"with changes: an agent has to approve each call too"`
 }
 

@@ -21,7 +21,7 @@ func (r *toolRig) withPayment(public bool) {
 	r.put(func(b *protocol.Bot) {
 		*b.Tools = append(*b.Tools, protocol.Tool{
 			Name: "pay", Description: "Pays back.", URL: "http://shop.test/pay", Parameters: json.RawMessage(schema),
-			Public: public, Changes: true, Approval: !public,
+			Public: public, Changes: new(true), Approval: !public,
 		})
 	})
 }
@@ -248,6 +248,7 @@ func TestASchemaThatOpenAIRefusesIsSavedWithAWarning(t *testing.T) {
 		}
 		for i := range *b.Tools {
 			(*b.Tools)[i].Description, (*b.Tools)[i].URL = "Finds.", "http://shop.test/find"
+			(*b.Tools)[i].Changes = new(false)
 		}
 		got := done[protocol.Credentials](r.rig, r.admin, "put_bot", b).Warnings
 		if len(got) != 1 || !strings.Contains(got[0], "schema of root") {

@@ -45,8 +45,9 @@ func withTools(t *testing.T, play func(r *toolRig)) {
 			}
 		})
 		tools := []protocol.Tool{
-			{Name: "track", Public: true}, {Name: "orders"}, {Name: "cancel", Public: true, Changes: true},
-			{Name: "refund", Public: true, Changes: true, Approval: true},
+			{Name: "track", Public: true, Changes: new(false)}, {Name: "orders", Changes: new(false)},
+			{Name: "cancel", Public: true, Changes: new(true)},
+			{Name: "refund", Public: true, Changes: new(true), Approval: true},
 		}
 		for i := range tools {
 			tools[i].Description, tools[i].URL = "About an order.", "http://shop.test/"+tools[i].Name
@@ -509,6 +510,24 @@ func TestTryItSendsLookupsAndNoChange(t *testing.T) {
 		}
 		if got := r.shopGot(1)[0]; !got.Test || got.Customer.Email != test.Email {
 			t.Errorf("the shop got %+v", got)
+		}
+	})
+}
+
+func TestAToolThatDoesNotSayWhatItDoesIsAChangeUnlessItIsStored(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		b := r.settings()
+		*b.Tools = append(*b.Tools, protocol.Tool{Name: "erase", Description: "Erases.", URL: "http://shop.test/erase"})
+		for i := range *b.Tools {
+			(*b.Tools)[i].Changes = nil
+		}
+		warnings := done[protocol.Credentials](r.rig, r.admin, "put_bot", b).Warnings
+		want := map[string]bool{"track": false, "orders": false, "cancel": true, "refund": true, "erase": true}
+		for _, tool := range *r.settings().Tools {
+			warned := strings.Contains(strings.Join(warnings, " "), "The tool "+tool.Name+" does not say")
+			if *tool.Changes != want[tool.Name] || warned != want[tool.Name] {
+				t.Errorf("%s changes something: %t; the warnings are %q", tool.Name, *tool.Changes, warnings)
+			}
 		}
 	})
 }

@@ -43,7 +43,7 @@ func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *proto
 		return a, nil
 	}
 	var err *protocol.Error
-	a.Tools, err = svc.readTools(ctx, *b.Tools)
+	a.Tools, err = svc.readTools(ctx, *b.Tools, old)
 	return a, err
 }
 

@@ -28,7 +28,7 @@ func (svc *Service) putBot(ctx context.Context, x *service.Exec, b *protocol.Put
 	credentials := p.OK
 	p.OK = func(reply event.Message) any {
 		ok := credentials(reply).(*protocol.Credentials)
-		ok.Warnings = toolWarnings(assistant.GetTools())
+		ok.Warnings = append(assumedChanges(b.Tools, assistant.GetTools()), toolWarnings(assistant.GetTools())...)
 		return ok
 	}
 	return p, nil

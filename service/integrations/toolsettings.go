@@ -12,8 +12,10 @@ import (
 	"parley/service/toolschema"
 )
 
-// readTools returns the tools of put_bot. It may block.
-func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*centre.Tool, *protocol.Error) {
+// readTools returns the tools of put_bot. old is the stored assistant, or nil. It may block.
+func (svc *Service) readTools(
+	ctx context.Context, given []protocol.Tool, old *centre.Assistant,
+) ([]*centre.Tool, *protocol.Error) {
 	if len(given) > centre.MaxTools {
 		return nil, service.Invalid("tools").Say("An assistant has at most %d tools.", centre.MaxTools)
 	}
@@ -22,8 +24,9 @@ func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*ce
 		field := fmt.Sprintf("tools[%d].", i)
 		tool := &centre.Tool{
 			Name: strings.TrimSpace(t.Name), Description: strings.TrimSpace(t.Description),
-			Url: strings.TrimSpace(t.URL), Public: t.Public, Changes: t.Changes, Approval: t.Approval,
+			Url: strings.TrimSpace(t.URL), Public: t.Public, Approval: t.Approval,
 		}
+		tool.Changes = toolChanges(t.Changes, old.Tool(tool.Name))
 		var err error
 		tool.Parameters, err = toolschema.Check(t.Parameters)
 		switch {
@@ -44,6 +47,27 @@ func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*ce
 		read.Tools = append(read.Tools, tool)
 	}
 	return read.Tools, nil
+}
+
+// toolChanges reports whether a tool changes something. If the command does not say so, a stored tool stays as it is.
+// A new tool counts as a change, because a lookup is sent without the customer's consent, and is repeated.
+func toolChanges(given *bool, stored *centre.Tool) bool {
+	if given != nil {
+		return *given
+	}
+	return stored == nil || stored.Changes
+}
+
+// assumedChanges returns a warning for each tool that counts as a change although the command does not say so.
+// tools are those that readTools has made of the given ones.
+func assumedChanges(given *[]protocol.Tool, tools []*centre.Tool) (warnings []string) {
+	for i, tool := range tools {
+		if given != nil && (*given)[i].Changes == nil && tool.Changes {
+			warnings = append(warnings, "The tool "+tool.Name+" does not say whether it changes something, "+
+				"so customers have to confirm each call. Set changes to false if it only reads, and otherwise to true.")
+		}
+	}
+	return warnings
 }
 
 // toolWarnings names the tools whose schemas are valid, but which OpenAI refuses.

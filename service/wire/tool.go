@@ -22,7 +22,7 @@ func tools(a *centre.Assistant) *[]protocol.Tool {
 	for _, t := range a.Tools {
 		all = append(all, protocol.Tool{
 			Name: t.Name, Description: t.Description, URL: t.Url, Parameters: json.RawMessage(t.Parameters),
-			Public: t.Public, Changes: t.Changes, Approval: t.Approval,
+			Public: t.Public, Changes: new(t.Changes), Approval: t.Approval,
 		})
 	}
 	return &all

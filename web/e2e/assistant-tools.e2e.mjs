@@ -62,7 +62,11 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   await page.getByText(/^These inboxes have no e-mail account/).waitFor();
   await look(admin, 'form', refund.locator('.tool-parameters'));
 
-  // The refusal unfolds its tool.
+  // Each refusal unfolds its tool.
+  await button('Save').click();
+  await lookup.getByText(/^Choose whether the tool only reads/).waitFor();
+  await look(admin, 'effect', lookup.getByRole('group', { name: 'Effect of a call' }));
+  await lookup.getByLabel('It only reads').check();
   await button('Save').click();
   await lookup.getByText(/^The name of a tool has 1 to 64/).waitFor();
   await lookup.locator('[aria-invalid]:focus').fill('look_up_order');
@@ -135,7 +139,12 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
   let bot;
   const putRefund = async (path, approval) => {
     const refund = { ...lookup, name: 'refund_order', url: orders.url + path, parameters, changes: true, approval };
-    const settings = { id: bot, name: 'Ada', model: { url: model.url, name: 'small' }, tools: [lookup, refund] };
+    const settings = {
+      id: bot,
+      name: 'Ada',
+      model: { url: model.url, name: 'small' },
+      tools: [{ ...lookup, changes: false }, refund],
+    };
     ({ id: bot } = await boss.call('put_bot', settings));
   };
   await putRefund('/refund', true);

@@ -151,6 +151,7 @@ async function toolPictures() {
         description: 'Returns the status of one of the customer’s orders.',
         url: `${orders.url}/order`,
         parameters: { type: 'object', properties: { order }, required: ['order'] },
+        changes: false,
       },
       {
         name: 'refund_order',

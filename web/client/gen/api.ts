@@ -15619,7 +15619,7 @@ export interface components {
         Tool: {
             /** @description with changes: an agent has to approve each call too */
             approval?: boolean;
-            /** @description it changes something, so the customer has to confirm each call */
+            /** @description true: it changes something, so the customer has to confirm each call; false: it only reads. Left out: as in the stored tool of this name, and true for a new tool */
             changes?: boolean;
             /** @description tells the model what the tool does and when to use it; up to 1,000 characters */
             description: string;

@@ -68,7 +68,7 @@ function Summary({ tool }: { tool: ToolDraft }) {
   return (
     <summary>
       <b dir="auto">{tool.name || t('newTool')}</b>{' '}
-      <span className="chip">{t(tool.changes ? 'toolIsChange' : 'toolIsLookup')}</span>{' '}
+      {tool.changes !== undefined && <span className="chip">{t(tool.changes ? 'toolIsChange' : 'toolIsLookup')}</span>}{' '}
       {tool.changes && tool.approval && <span className="chip">{t('toolHasApproval')}</span>}{' '}
       {tool.public && <span className="chip">{t('toolIsPublic')}</span>}
     </summary>
@@ -117,12 +117,7 @@ function Fields({ field, tool, change, remove }: FieldsProps) {
         </Tick>
         <p className="hint">{t('toolPublicHint')}</p>
       </div>
-      <div>
-        <Tick checked={tool.changes} change={(changes) => change({ changes })}>
-          {t('toolChanges')}
-        </Tick>
-        <p className="hint">{t('toolChangesHint')}</p>
-      </div>
+      <Effect name={`${field}.changes`} changes={tool.changes} change={(changes) => change({ changes })} />
       {tool.changes && (
         <>
           <Tick checked={tool.approval} change={(approval) => change({ approval })}>
@@ -140,6 +135,45 @@ function Fields({ field, tool, change, remove }: FieldsProps) {
         {t('removeTool')}
       </button>
     </div>
+  );
+}
+
+interface EffectProps {
+  name: string;
+  changes: boolean | undefined;
+  change: (changes: boolean) => void;
+}
+
+/** The choice between a lookup and a change. Neither is chosen for a new tool. */
+function Effect({ name, changes, change }: EffectProps) {
+  const id = useId();
+  const { error } = useFault(name);
+  return (
+    <fieldset aria-describedby={error ? `${id}-fault` : undefined}>
+      <legend className="lbl">{t('toolEffect')}</legend>
+      {[false, true].map((value) => (
+        <div key={String(value)}>
+          <label className="tick">
+            <input
+              type="radio"
+              name={name}
+              aria-describedby={`${id}-${value}`}
+              checked={changes === value}
+              onChange={() => change(value)}
+            />
+            <span>{t(value ? 'toolChanges' : 'toolReads')}</span>
+          </label>
+          <p id={`${id}-${value}`} className="hint">
+            {t(value ? 'toolChangesHint' : 'toolReadsHint')}
+          </p>
+        </div>
+      ))}
+      {error && (
+        <p id={`${id}-fault`} className="fault" role="alert">
+          {error}
+        </p>
+      )}
+    </fieldset>
   );
 }
 

@@ -39,7 +39,7 @@ export function ToolParameters({ field, tool: { schema, parameters, changes }, c
           <Parameter
             field={`${field}[${i}]`}
             parameter={parameter}
-            titled={changes}
+            titled={changes === true}
             change={(part) => change(parameters.map((one, j) => (j === i ? { ...one, ...part } : one)))}
             remove={() => remove(i)}
           />

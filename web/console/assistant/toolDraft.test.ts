@@ -52,8 +52,13 @@ test.each(['', ' ', 'order', 'order '])('a parameter with the name %j is refused
 });
 
 test('a typed name is trimmed when it is sent', () => {
-  const draft = { ...toolDraft(), parameters: [{ ...newParameter(), name: ' order number ' }] };
+  const draft = { ...toolDraft(), changes: false, parameters: [{ ...newParameter(), name: ' order number ' }] };
   expect(sent(draft).parameters).toMatchObject({ properties: { 'order number': {} }, required: ['order number'] });
+});
+
+test('a new tool is refused until it says whether it changes something', () => {
+  expect(() => sent(toolDraft())).toThrow(expect.objectContaining({ details: { field: 'tools[0].changes' } }));
+  expect(sent({ ...toolDraft(), changes: false }).changes).toBe(false);
 });
 
 test('only a change needs approval', () => {

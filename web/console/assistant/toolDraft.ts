@@ -15,7 +15,9 @@ export interface ParameterDraft {
 }
 
 /** A tool as it is typed. Parameters are a list, because a name may be empty or taken meanwhile. */
-export interface ToolDraft extends Required<Omit<Tool, 'parameters'>> {
+export interface ToolDraft extends Required<Omit<Tool, 'parameters' | 'changes'>> {
+  /** It is undefined until the administrator has said whether the tool changes something. */
+  changes: boolean | undefined;
   /** The stored schema with the typed title. `parameters` replace its properties. */
   schema: Keywords;
   parameters: ParameterDraft[];
@@ -39,7 +41,7 @@ export function toolDraft(tool?: Tool): ToolDraft {
     description: tool?.description ?? '',
     url: tool?.url ?? '',
     public: tool?.public ?? false,
-    changes: tool?.changes ?? false,
+    changes: tool && (tool.changes ?? false), // release 0.6 leaves out false
     approval: tool?.approval ?? false,
     schema,
     parameters: parametersOf(schema),
@@ -86,11 +88,14 @@ function schemaOf(draft: ToolDraft): Keywords {
 
 function toolOf(draft: ToolDraft): Tool {
   const { name, description, url, changes } = draft;
-  const approval = changes && draft.approval;
+  const approval = changes === true && draft.approval;
   return { name, description, url, public: draft.public, changes, approval, parameters: schemaOf(draft) };
 }
 
-/** Returns the tools of `put_bot`. It throws a Refusal for a parameter that has no name of its own. */
+/**
+ * Returns the tools of `put_bot`. It throws a Refusal for a parameter that has no name of its own, and for a tool
+ * that does not say whether it changes something.
+ */
 export function toolsBody(drafts: readonly ToolDraft[]): Tool[] {
   return drafts.map((draft, i) => {
     const names = trimmed(draft).map((p) => p.name);
@@ -98,6 +103,10 @@ export function toolsBody(drafts: readonly ToolDraft[]): Tool[] {
     if (bad >= 0) {
       const field = `tools[${i}].parameters[${bad}].name`;
       throw new Refusal({ code: 'invalid', message: t('parameterNeedsName'), details: { field } });
+    }
+    if (draft.changes === undefined) {
+      const field = `tools[${i}].changes`;
+      throw new Refusal({ code: 'invalid', message: t('toolEffectNeeded'), details: { field } });
     }
     return toolOf(draft);
   });

@@ -57,6 +57,7 @@ func listKinds() (all []*kind) {
 	bots.shape.field("daily_tokens").byDefault = (*centre.Assistant)(nil).TokenLimit()
 	tools := bots.shape.field("tools")
 	tools.sticks, tools.elem.field("parameters").byDefault = true, noParameters
+	tools.elem.field("changes").explicit = true
 
 	rules := newKind("rules", "rule", "put_rule", id.Rule, nil)
 	policies := newKind("policies", "policy", "put_policy", id.Policy, nil)

@@ -248,6 +248,7 @@ func (m *matcher) read(e *entry) {
 	e.faulty = len(*m.faults) > before
 	if e.old != nil {
 		m.keepNotified(e)
+		keepChanges(e.values, e.old.values)
 		keepCheckedBy(e.values, e.old.values)
 	}
 	if m.wholeValues && e.kind.id == id.Inbox && e.values["origins"] != nil {

@@ -42,6 +42,7 @@ type shape struct {
 	mentions  bool     // a text can mention agents and teams
 	notifies  bool     // a text is a login, or a word that isAudience accepts
 	required  bool
+	explicit  bool            // a flag whose false is not the same as no value
 	sticks    bool            // a command without the field leaves it as it is
 	byDefault any             // has the same meaning as no value; nil = only the zero value has
 	setting   *centre.Setting // nil for a field that is not declared in engine/centre
@@ -205,7 +206,7 @@ func (s *shape) clean(v any) any {
 		}
 		return out
 	}
-	if v == s.byDefault || v == s.unset() {
+	if v == s.byDefault || v == s.unset() && !s.explicit {
 		return nil
 	}
 	return v

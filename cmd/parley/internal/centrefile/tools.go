@@ -13,7 +13,7 @@ import (
 const noParameters jsonText = `{"type":"object","properties":{}}`
 
 // keepSchemas replaces the schemas in the decoded answer of the command bots by their text in data.
-// Decoding has lost the order of their keys.
+// Decoding has lost the order of their keys. It also adds changes, which release 0.6 leaves out if it is false.
 func keepSchemas(answer values, data json.RawMessage) error {
 	var typed protocol.BotsOK
 	if err := json.Unmarshal(data, &typed); err != nil {
@@ -26,9 +26,21 @@ func keepSchemas(answer values, data json.RawMessage) error {
 		tools := answer["bots"].([]any)[i].(values)["tools"].([]any)
 		for n, tool := range *bot.Tools {
 			tools[n].(values)["parameters"] = jsonTextOf(tool.Parameters)
+			tools[n].(values)["changes"] = tool.Changes != nil && *tool.Changes
 		}
 	}
 	return nil
+}
+
+// keepChanges gives the tools of a bot that lack the key changes the value of the stored tools, as put_bot does.
+func keepChanges(bot, old values) {
+	tools, _ := bot["tools"].([]any)
+	for _, entry := range tools {
+		tool, _ := entry.(values)
+		if stored := namesake(old["tools"], tool); stored != nil && tool["changes"] == nil {
+			tool["changes"] = stored["changes"]
+		}
+	}
 }
 
 // entryWith returns the first record in a list that matches, or nil.

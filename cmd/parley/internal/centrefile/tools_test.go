@@ -31,7 +31,11 @@ const withTools = assistant + `    tools:
           required: [order]
           additionalProperties: false
         changes: true
-      - {name: hours, description: Opening hours., url: "https://shop.test/h", public: true}
+      - name: hours
+        description: Opening hours.
+        url: "https://shop.test/h"
+        public: true
+        changes: false
 `
 
 func (r *rig) tools() []protocol.Tool {
@@ -77,7 +81,8 @@ func TestAPlanShowsEachChangeOfATool(t *testing.T) {
 		r.apply(withTools)
 		exported := r.export()
 
-		shown := r.apply(edit(t, exported, "0.10", "5", "changes: true", "public: true", "name: hours", "name: open"))
+		shown := r.apply(edit(t, exported, "0.10", "5", "changes: true", "public: true\n        changes: false",
+			"name: hours", "name: open"))
 		contains(t, shown, "tools.refund.parameters: ", "tools.refund.public: false -> true",
 			"tools.refund.changes: true -> false", "tools.open.public: true", "tools.hours is removed")
 
@@ -93,6 +98,19 @@ func TestAPlanShowsEachChangeOfATool(t *testing.T) {
 	})
 }
 
+func TestAFileThatDoesNotSayWhatAToolDoes(t *testing.T) {
+	nodetest.Bubble(t, func(t *testing.T) {
+		r := emptyCentre(t)
+		r.env["PASSWORD"] = "hunter2"
+		silent := edit(t, withTools, "        changes: false\n", "", "        changes: true\n", "")
+		contains(t, r.apply(silent), "The tool hours does not say whether it changes something")
+		equal(t, fmt.Sprint(*r.tools()[0].Changes, *r.tools()[1].Changes), "true true")
+
+		contains(t, r.apply(withTools), "tools.hours.changes: true -> false")
+		equal(t, r.printed(r.plan(silent)), "No changes.\n")
+	})
+}
+
 func TestAFaultOfAToolNamesItsLine(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
 		r := emptyCentre(t)
@@ -100,7 +118,7 @@ func TestAFaultOfAToolNamesItsLine(t *testing.T) {
 		for _, c := range []struct{ old, now, want string }{
 			{"type: number", "type: money", `c.yaml:10: bot "Aida": The schema cannot be used`},
 			{"name: hours", "name: refund", `c.yaml:20: bot "Aida": Two tools have the name refund.`},
-			{"public: true", "parameters: [a]", "c.yaml:20: parameters needs keys with values"},
+			{"public: true", "parameters: [a]", "c.yaml:23: parameters needs keys with values"},
 		} {
 			_, err := r.tryPlan(r.api, edit(t, withTools, c.old, c.now))
 			contains(t, fmt.Sprint(err), c.want)

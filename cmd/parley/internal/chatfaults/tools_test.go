@@ -116,8 +116,10 @@ func (s *toolShop) prepare() {
 		"name": "Ada", "model": protocol.Model{URL: model.URL, Name: "random"}, "max_turns": 50,
 		"timeout_ms": 60_000, "daily_tokens": 1_000_000_000,
 		"tools": []protocol.Tool{
-			{Name: "track", Description: "Tracks.", URL: shop.URL, Parameters: schema, Public: true},
-			{Name: "refund", Description: "Refunds.", URL: shop.URL, Parameters: schema, Public: true, Changes: true},
+			{Name: "track", Description: "Tracks.", URL: shop.URL, Parameters: schema, Public: true,
+				Changes: new(false)},
+			{Name: "refund", Description: "Refunds.", URL: shop.URL, Parameters: schema, Public: true,
+				Changes: new(true)},
 		},
 	}, &s.bot)
 	queue := "que_" + strings.Repeat("b", 32)

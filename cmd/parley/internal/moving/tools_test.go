@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"testing"
 
 	"parley/engine/event"
@@ -27,7 +28,7 @@ bots:
         parameters: {type: object, properties: {order: {type: string, maxLength: 9}}}
         public: true
         changes: true
-      - {name: order, description: Finds an order., url: %q}
+      - {name: order, description: Finds an order., url: %q, changes: false}
 `, refundURL, orderURL)}}
 }
 
@@ -47,7 +48,9 @@ func TestToolsMoveAndTheirCallsBecomePlainNotes(t *testing.T) {
 
 		folder, _ := a.export()
 		b.imports(folder, "signs the calls of its tools", "problems: 0")
-		equal(t, ask[protocol.BotsOK](b, "bots", object{}).Bots[0].Tools, before.Tools)
+		if after := ask[protocol.BotsOK](b, "bots", object{}).Bots[0]; !reflect.DeepEqual(after.Tools, before.Tools) {
+			t.Errorf("the tools are %+v, want %+v", after.Tools, before.Tools)
+		}
 		has(t, b.exported(), `"text":"Tool refund: proposed","quoted":"{\"order\":\"A-17\"}"`)
 		moved, err := id.Parse(id.Conversation, b.rows()[0].Conv)
 		must(t, err)
