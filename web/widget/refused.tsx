@@ -3,8 +3,8 @@ import type { WireError } from '@parley/client';
 import { ban, refresh } from '../kit/icons';
 import { format } from './format';
 import { Icon } from './icon';
+import { refusedText } from './refusedTexts';
 import type { Session } from './session';
-import { t } from './i18n';
 
 /** Refusals that the visitor is told about. */
 const OWN: Record<string, 'banned' | 'signIn'> = { banned: 'banned', identity_required: 'signIn' };
@@ -19,18 +19,18 @@ export function Refused({ error, session }: { error: WireError; session: Session
       <span class="av anon" aria-hidden="true">
         <Icon of={kind === 'old' ? refresh : ban} />
       </span>
-      <h2>{t(`${kind}Title`)}</h2>
+      <h2>{refusedText(`${kind}Title`)}</h2>
       <p>
         {typeof end === 'number'
-          ? t('bannedUntil', { time: format({ dateStyle: 'medium', timeStyle: 'short' }).format(end) })
-          : t(`${kind}Text`)}
+          ? refusedText('bannedUntil', { time: format({ dateStyle: 'medium', timeStyle: 'short' }).format(end) })
+          : refusedText(`${kind}Text`)}
       </p>
       <button
         class="btn"
         type="button"
         onClick={() => (kind === 'old' ? session.reload() : session.connection.start())}
       >
-        {kind === 'old' ? t('loadAgain') : t('lookAgain')}
+        {kind === 'old' ? refusedText('loadAgain') : refusedText('lookAgain')}
       </button>
     </div>
   );

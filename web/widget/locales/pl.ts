@@ -220,19 +220,6 @@ export const pl = {
   youRated: 'Twoja ocena: {score}',
   hasEnded: 'Ten czat się zakończył',
 
-  signInTitle: 'Zaloguj się, aby rozmawiać',
-  signInText: 'Ten czat jest dla klientów zalogowanych na tej stronie.',
-  goneTitle: 'Czat nie jest tu dostępny',
-  goneText: 'Ta strona nie może otworzyć czatu albo został on wyłączony. Inne sposoby kontaktu nadal działają.',
-  bannedTitle: 'Nie możesz korzystać z tego czatu',
-  bannedText: 'Zespół zablokował wiadomości z tego miejsca. Jeśli to pomyłka, skontaktuj się z nami w inny sposób.',
-  bannedUntil:
-    'Zespół zablokował wiadomości z tego miejsca do {time}. Jeśli to pomyłka, skontaktuj się z nami w inny sposób.',
-  oldTitle: 'Czat został odnowiony',
-  oldText: 'To okno jest sprzed zmiany. Wczytaj stronę ponownie; Twoja rozmowa nadal tu jest.',
-  lookAgain: 'Sprawdź ponownie',
-  loadAgain: 'Wczytaj ponownie',
-
   notDone: 'To się nie udało. Spróbuj ponownie.',
   faults: {
     no_connection: 'Brak połączenia.',
