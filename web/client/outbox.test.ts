@@ -189,3 +189,70 @@ test.each(['send', 'end'])('%s backs off with jitter while the server is busy', 
   }
   expect(new Set(pauses.slice(3)).size).toBeGreaterThan(1);
 });
+
+/** Returns two tabs without a connection, and a function that connects one and answers all that it sends. */
+function twoTabs() {
+  const store = memory();
+  const tabs = [0, 1].map((n) => {
+    const world = new World();
+    world.random(new Uint8Array(100 * n)); // so that each tab makes other keys
+    const connection = new Connection({ url: 'ws://x/ws', hello: () => ({ role: 'customer' }), env: world });
+    const outbox = new Outbox(connection, store, 'out:', true);
+    connection.start();
+    return { world, outbox };
+  });
+  /** What the server has stored, by key. */
+  const stored = new Map<string, string>();
+  return {
+    tabs,
+    store,
+    arrived: () => [...stored.values()],
+    write(n: number, conv: string, text: string, start?: object) {
+      for (const { world } of tabs) world.time += 10;
+      tabs[n]!.outbox.post(conv, { text, start });
+    },
+    async connect(n: number) {
+      const peer = await tabs[n]!.world.connect();
+      for (let i = 1; i < peer.frames.length; i++) {
+        const frame = peer.frames[i]!;
+        const { cmd, key, body } = frame;
+        if (!stored.has(key!)) stored.set(key!, `${body.conv ?? cmd} ${body.text}`);
+        peer.ok(frame, { conv: body.conv ?? `cnv_${cmd}`, seq: stored.size, at: 1 });
+        await settle();
+      }
+    },
+  };
+}
+
+test.each([0, 1])('lines of two tabs arrive in the order of writing if tab %d connects first', async (first) => {
+  const { tabs, store, write, connect, arrived } = twoTabs();
+  ['one', 'two', 'three', 'four'].forEach((text, i) => write(i % 2, 'cnv_1', text));
+  await connect(first);
+  write(1 - first, 'cnv_1', 'five');
+  await connect(1 - first);
+  expect(arrived()).toEqual(['cnv_1 one', 'cnv_1 two', 'cnv_1 three', 'cnv_1 four', 'cnv_1 five']);
+  expect([store.names('out:'), ...tabs.map((tab) => tab.outbox.items)]).toEqual([[], [], []]);
+});
+
+test.each([0, 1])('two tabs that each start a chat have one chat if tab %d connects first', async (first) => {
+  const { tabs, write, connect, arrived } = twoTabs();
+  const started: unknown[] = [];
+  tabs[1 - first]!.outbox.on('startedElsewhere', (conv) => started.push(conv));
+  write(0, NEW, 'one', {});
+  write(1, NEW, 'two', {});
+  write(0, NEW, 'three');
+  await connect(first);
+  write(1 - first, NEW, 'four');
+  await connect(1 - first);
+  expect(arrived()).toEqual(['start one', 'cnv_start two', 'cnv_start three', 'cnv_start four']);
+  expect(started).toEqual(['cnv_start']);
+});
+
+test('the ticket of one tab does not become a line in the chat of another', async () => {
+  const { write, connect, arrived } = twoTabs();
+  write(0, NEW, 'one', {});
+  write(1, NEW, 'two', { subject: 'Invoice' });
+  await connect(1);
+  await connect(0);
+  expect(arrived()).toEqual(['start one', 'ticket two']);
+});

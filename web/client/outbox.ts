@@ -62,6 +62,8 @@ export const NEW = 'new';
 interface Heard {
   change: Item[];
   sent: Sent;
+  /** Another tab has sent this tab's first message. The value is its conversation, or null if it was refused. */
+  startedElsewhere: string | null;
 }
 
 type Answer = { conv?: string; seq: number; at: number; moved?: { conv: string; number: number } };
@@ -70,18 +72,24 @@ type Answer = { conv?: string; seq: number; at: number; moved?: { conv: string; 
  * Messages that the server has not answered yet. They are kept across reloads and repeated as long as they may be
  * accepted, with the pauses that the server requests. One message of a conversation is sent at a time: if two were sent
  * and the first one was refused as busy, their order would change.
+ *
+ * If tabs share the outbox, a tab that has something to send first takes over what the others have stored. Their
+ * connections come back at different times, and the earliest one would otherwise overtake older messages. Two tabs may
+ * then send the same message, which the server stores once because of its key.
  */
 export class Outbox extends Emitter<Heard> {
   #connection: Connection;
   #store: Store;
   #prefix: string;
+  #shared: boolean;
   #items: Item[] = [];
   /** Conversations with a message in flight, or in a pause before the next attempt. */
   #busy = new Set<string>();
 
   /** prefix separates the messages of different visitors in the same store. */
-  constructor(connection: Connection, store: Store, prefix: string) {
+  constructor(connection: Connection, store: Store, prefix: string, shared = false) {
     super();
+    this.#shared = shared;
     this.#connection = connection;
     this.#store = store;
     this.#prefix = prefix;
@@ -107,6 +115,7 @@ export class Outbox extends Emitter<Heard> {
       state: 'waiting',
       tried: false,
     };
+    if (this.#shared && item.start) this.#store.remove(this.#startedName);
     this.#items = [...this.#items, item];
     this.#keep(item);
     this.#changed();
@@ -151,9 +160,7 @@ export class Outbox extends Emitter<Heard> {
 
   /** Adds the messages that another page has stored and not sent, in the order of writing. */
   adopt(): void {
-    const own = this.#items;
-    this.#items = load(this.#store, this.#prefix).map((item) => own.find((i) => i.key === item.key) ?? item);
-    this.#changed();
+    this.#merge();
     this.#run();
   }
 
@@ -168,8 +175,33 @@ export class Outbox extends Emitter<Heard> {
     this.#changed();
   }
 
+  /** The name under which tabs store the conversation that the newest first message has started. */
+  get #startedName(): string {
+    return this.#prefix.slice(0, -1);
+  }
+
+  /** Takes over from the store what other tabs have written, sent, discarded, or moved to another conversation. */
+  #merge(): void {
+    const own = this.#items;
+    const stored = load(this.#store, this.#prefix);
+    const kept = own.flatMap((item) => {
+      const now = stored.find((i) => i.key === item.key);
+      if (item.state === 'sending') return item;
+      return now ? { ...item, conv: now.conv, start: now.start } : [];
+    });
+    const added = stored.filter((item) => !own.some((i) => i.key === item.key));
+    this.#items = [...kept, ...added].sort((a, b) => timeOf(a) - timeOf(b));
+    if (own.some((i) => i.start) && !this.#items.some((i) => i.start)) {
+      const started = this.#store.get(this.#startedName);
+      if (started) for (const item of this.of(NEW)) this.#put(item, { conv: started });
+      this.emit('startedElsewhere', started);
+    }
+    this.#changed();
+  }
+
   #run(): void {
     if (!this.#connection.online) return;
+    if (this.#shared && this.#items.some((item) => item.state === 'waiting')) this.#merge();
     const first = new Map<string, Item>();
     // A failed message does not delay the ones after it: its author decides later.
     for (const item of this.#items) if (item.state === 'waiting' && !first.has(item.conv)) first.set(item.conv, item);
@@ -183,7 +215,7 @@ export class Outbox extends Emitter<Heard> {
     // The message may have got its conversation while it waited.
     const { key, text, files, choice, article, answer, actions, undoMs, to, cc, bcc, original, start } = item;
     const fresh = item.conv === NEW;
-    const first = start && 'subject' in start ? 'ticket' : 'start';
+    const first = startsTicket(item) ? 'ticket' : 'start';
     const body = fresh
       ? { ...start, text, files }
       : {
@@ -214,11 +246,14 @@ export class Outbox extends Emitter<Heard> {
 
   #done(item: Item, ok: Answer): void {
     const conv = ok.moved?.conv ?? ok.conv ?? item.conv;
-    this.#remove(item.key);
-    // The other messages that were written for it belong to the conversation of the first one.
-    if (conv !== item.conv) {
-      for (const later of this.#items.filter((i) => i.conv === item.conv)) this.#put(later, { conv, start: undefined });
+    if (this.#shared && item.start) this.#store.set(this.#startedName, conv);
+    // The other messages that were written for it belong to the conversation of the first one. A ticket and the form of
+    // another tab stay apart, because each has answers of its own.
+    for (const later of conv === item.conv ? [] : this.of(item.conv)) {
+      const apart = later.start && (startsTicket(later) || startsTicket(item));
+      if (later.key !== item.key && !apart) this.#put(later, { conv, start: undefined });
     }
+    this.#remove(item.key);
     this.emit('sent', { item, conv, seq: ok.seq, at: ok.at, moved: ok.moved });
     this.#changed();
   }
@@ -286,6 +321,11 @@ export function settled(outbox: Outbox, conv: string): Promise<boolean> {
     look();
   });
 }
+
+const startsTicket = ({ start }: Item) => start && 'subject' in start;
+
+/** Returns the time in the key of a message. Unlike `at`, it stays when the message is forwarded. */
+const timeOf = ({ key }: Item) => parseInt(key.slice(0, 8) + key.slice(9, 13), 16);
 
 /** What the author wrote, without the state of the attempts to send it. */
 function draftOf({ text, files, choice, article, answer, actions, undoMs, to, cc, bcc, original, start }: Item): Draft {

@@ -377,9 +377,9 @@ test('two tabs that have the same refused message send it to the open conversati
   const keys: unknown[] = [];
   const second = visitor(first.store);
   await second.world.pass(1000);
-  for (const { world } of [first, second]) {
-    const peer = await world.connect({ inbox: INBOX, conversations: [conv({})] });
-    await settle();
+  const third = visitor(first.store);
+  const hello = { inbox: INBOX, conversations: [conv({})] };
+  for (const peer of [await first.world.connect(hello), await second.world.connect(hello)]) {
     const start = peer.of('start')[0]!;
     peer.refuse(start, 'conversation_open');
     await settle();
@@ -387,6 +387,8 @@ test('two tabs that have the same refused message send it to the open conversati
     expect(keys).not.toContain(start.key);
   }
   expect(keys).toEqual([expect.any(String), keys[0]]);
+  const late = await third.world.connect(hello);
+  expect([late.of('start'), late.of('send')[0]!.key, third.session.current]).toEqual([[], keys[0], 'cnv_1']);
 });
 
 test('what was written behind a refused start stands in the form too, and begins nothing by itself', async () => {

@@ -154,7 +154,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
       },
       authorization: () => `Visitor ${key}:${credentials.secret}`,
     };
-    this.outbox = new Outbox(connection, shared, `${prefix}out:`);
+    this.outbox = new Outbox(connection, shared, `${prefix}out:`, true);
     this.lane = new Lane(connection);
     this.tick = new Tick(store, 'sound');
     this.drafts = new Drafts(shared, prefix);
@@ -343,6 +343,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
       this.current = conv;
       this.#loadCurrent();
     });
+    outbox.on('startedElsewhere', (conv) => this.current === NEW && this.show(conv));
     host.on('user', (user) => this.setUser(user));
     host.on('logout', () => this.logout());
     host.on('proactive', (message) => {
