@@ -78,6 +78,9 @@ type Answer = { conv?: string; seq: number; at: number; moved?: { conv: string; 
  * then send the same message, which the server stores once because of its key.
  */
 export class Outbox extends Emitter<Heard> {
+  /** Whether the store has taken the message that was written last, so that it survives a reload. */
+  stored = true;
+
   #connection: Connection;
   #store: Store;
   #prefix: string;
@@ -288,7 +291,7 @@ export class Outbox extends Emitter<Heard> {
   }
 
   #keep(item: Item): void {
-    this.#store.set(this.#prefix + item.key, JSON.stringify(item));
+    this.stored = this.#store.set(this.#prefix + item.key, JSON.stringify(item));
   }
 
   #remove(key: string): void {

@@ -1,9 +1,12 @@
 import type { Locale } from '../kit/locale';
+import { entryListener } from './entries';
 import { type Facts, REMOVED, type ToFrame } from './messages';
 import { applyStyles } from './styles';
 import { STATES } from './words';
 
-const PLACE = `parley:${new URL(import.meta.url).searchParams.get('key')}:open`;
+const SELF = new URL(import.meta.url);
+const KEY = SELF.searchParams.get('key') ?? '';
+const PLACE = `parley:${KEY}:open`;
 
 /** How often the keeper looks whether the address of the page has changed. */
 const LOOK_MS = 1000;
@@ -24,6 +27,8 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
   /** The element that opened the chat gets the focus back. */
   let opener: HTMLElement | null = null;
   const listening = new AbortController();
+  const frame = () => chat.shadowRoot!.querySelector('iframe')?.contentWindow;
+  const storeEntries = entryListener(window, KEY, SELF.origin, frame);
   style(chat.shadowRoot!);
   tell();
   const observer = new MutationObserver(() => {
@@ -48,6 +53,8 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
     addEventListener('parley:visibility_changed', changed, { signal });
     addEventListener('parley:visibility_changed', back, { signal });
     addEventListener('parley:availability_changed', available, { signal });
+    addEventListener('message', storeEntries, { signal });
+    addEventListener('storage', storeEntries, { signal });
     document.addEventListener('click', clicked, { signal });
   }
 
@@ -97,7 +104,7 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
         parley: 'describe',
         about: { visit: { page, title: [...document.title.trim()].slice(0, 200).join('') } },
       };
-      chat.shadowRoot!.querySelector('iframe')!.contentWindow!.postMessage(message, new URL(import.meta.url).origin);
+      frame()!.postMessage(message, SELF.origin);
     }
     before = page;
   }

@@ -59,6 +59,20 @@ export interface Remembered {
   known?: boolean;
 }
 
+/** An entry that the page stores for a frame without storage. The value null removes it. */
+export interface Entry {
+  name: string;
+  value: string | null;
+  /** Whether the entry is for this tab alone. */
+  tab?: boolean;
+}
+
+/** What a frame without storage asks of the keeper (widget/pageStore.ts): all entries, or a change of one. */
+export type ToKeeper = { parley: 'entries' } | ({ parley: 'entry' } & Entry);
+
+/** All entries, which are null if the page cannot store any; or a change that another tab has made. */
+export type FromKeeper = { parley: 'entries'; entries: Record<string, string> | null } | ({ parley: 'entry' } & Entry);
+
 /** Replaces a secret, so that frames on other subdomains forget it too and do not store it again. */
 export const SIGNED_OUT = '-';
 

@@ -152,7 +152,7 @@ function Screen({ session, host }: Props) {
       />
       <Strip session={session} />
       {help}
-      <Form session={session} before={<Skeleton late />} />
+      <Form key={session.drafts.revision} session={session} before={<Skeleton late />} />
     </>
   );
 }

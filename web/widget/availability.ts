@@ -4,10 +4,10 @@ import { t } from './i18n';
 
 /**
  * Returns where the answer to a message comes, which is the same before and after it is sent. mail: the inbox sends
- * e-mail.
+ * e-mail. remembered: the visitor is recognized after a reload.
  */
-export function answerWords(mail = false, email = ''): string {
-  if (!mail) return t('messageKept');
+export function answerWords(mail = false, remembered = true, email = ''): string {
+  if (!mail) return t(remembered ? 'messageKept' : 'answerWhileOpen');
   return email ? t('answerTo', { email }) : t('answerByMail');
 }
 
@@ -27,10 +27,12 @@ export function availabilityOf(inbox: Availability | null, topic: string, withou
  * Returns what a visitor should know before the first message; empty if somebody answers at once. mail: the inbox sends
  * e-mail.
  */
-export function availabilityWords(now: TopicAvailability, mail: boolean): string {
+export function availabilityWords(now: TopicAvailability, mail: boolean, remembered = true): string {
   if (now?.state === 'wait') return t('nobodyFree');
   if (now?.state !== 'message') return '';
-  return [`${t('nobodyAvailable')}.`, opening(now), answerWords(now.ticket && mail)].filter(Boolean).join(' ');
+  return [`${t('nobodyAvailable')}.`, opening(now), answerWords(now.ticket && mail, remembered)]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** Returns when the queue opens again, or an empty text if that is not known. */

@@ -7,6 +7,7 @@ import { remember } from './remember';
 import { renew } from './renewal';
 import type { Session } from './session';
 import { soundForMessages } from './sound';
+import { guardUnload } from './unloadGuard';
 
 /** Starts what the chat does unseen. It is loaded after the first page. isNew: no page remembers the visitor yet. */
 export function work(session: Session, host: Host, key: string, store: Store, isNew: boolean): void {
@@ -14,6 +15,7 @@ export function work(session: Session, host: Host, key: string, store: Store, is
   translateGreeting(session);
   handOver(window, key, store);
   adoptOrphans(session, store, `parley:${key}:out:`, window);
+  guardUnload(session, window);
   renew(session, host, window);
   soundForMessages(session, store, `parley:${key}:sounded`);
 }

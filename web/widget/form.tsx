@@ -223,8 +223,8 @@ export function Form({ session }: { session: Session }) {
       )}
       <p class="now" role="status">
         {session.form.byMail
-          ? answerWords(inbox?.mail)
-          : availabilityWords(open, inbox?.mail === true) || (wasOnly.current && t('availableNow'))}
+          ? answerWords(inbox?.mail, session.remembered)
+          : availabilityWords(open, inbox?.mail === true, session.remembered) || (wasOnly.current && t('availableNow'))}
       </p>
       {ticket && !only && other(t('chatInstead'))}
       {inbox?.bot && !ticket && !toAgent && <p class="meta">{t('botFirst')}</p>}

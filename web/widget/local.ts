@@ -8,8 +8,8 @@ export interface Kept {
 
 /**
  * Returns the localStorage of the frame, or another storage. If the browser blocks storage for frames of other sites,
- * or the storage is full, it returns a store in memory: the chat works, but drafts are lost with a reload, and only
- * the page can remember the visitor.
+ * or the storage is full, it returns a store in memory: the chat works, but only the page can remember the visitor
+ * (remember.ts) and what was not sent (pageStore.ts).
  */
 export function local(storage = () => localStorage): Kept {
   try {

@@ -12,6 +12,7 @@ import { ArticleLink } from './articleLink';
 import { Ask } from './ask';
 import { Attachment } from './attachment';
 import { Choices } from './choices';
+import { conversationText } from './conversationTexts';
 import { stamp, when } from './format';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
@@ -164,7 +165,9 @@ export function Log({ session }: { session: Session }) {
         {asksAgain && shown.some((item) => item.kind === 'ask') && <Ask session={session} />}
         {silent && !typing && (
           <p class="sys" role="status">
-            {t('patience', { name: conv!.agent!.name })}
+            {session.remembered
+              ? t('patience', { ...conv!.agent! })
+              : conversationText('patienceHere', { ...conv!.agent! })}
           </p>
         )}
         {typing && !stream && (
@@ -227,7 +230,11 @@ function Bubble({ line, session, offers }: { line: Line; session: Session; offer
       <div class={line.first ? 'wo' : 'wo c'}>
         <span class="vh">{t('youSay')} </span>
         {content}
-        {line.progress === 'failed' ? <Failed line={line} session={session} /> : <Foot line={line} />}
+        {line.progress === 'failed' ? (
+          <Failed line={line} session={session} />
+        ) : (
+          <Foot line={line} kept={session.keepsUnsent} />
+        )}
       </div>
     );
   }
@@ -277,8 +284,11 @@ const WORDS = {
   seen: ['seen', checks],
 } as const satisfies Record<Progress, readonly [string, string]>;
 
-/** The time of a group of messages and, below the newest own message, its delivery state. */
-function Foot({ line }: { line: Line }) {
+/**
+ * The time of a group of messages and, below the newest own message, its delivery state. kept: a message that
+ * waits for the connection survives a reload.
+ */
+function Foot({ line, kept }: { line: Line; kept: boolean }) {
   const { progress, newest, last } = line;
   const onItsWay = progress === 'offline';
   if (!last && !newest && !onItsWay) return null;
@@ -289,7 +299,7 @@ function Foot({ line }: { line: Line }) {
       {word && icon && (
         <>
           <Icon of={icon} />
-          {t(word)}
+          {onItsWay && !kept ? conversationText('keepOpen') : t(word)}
         </>
       )}
     </div>

@@ -35,23 +35,27 @@ async function start(): Promise<void> {
   const kept =
     stage ??
     (query.has('popout') && parent === window ? await (await import('./takeover')).takeOver(window, key) : local());
+  const page = kept.lasting || stage || host.hosted ? null : new (await import('./pageStore')).PageStore(window, key);
+  const store = (page ?? kept).store;
   // Only visitors whom a page remembers wait for this script.
-  const remembered = query.has('resume') || kept.store.get(`parley:${key}:shared`);
+  const remembered = query.has('resume') || store.get(`parley:${key}:shared`);
   const remember =
-    remembered && !query.has('popout') ? await (await import('./remember')).resume(window, key, kept.store) : undefined;
+    remembered && !query.has('popout') ? await (await import('./remember')).resume(window, key, store) : undefined;
   const session = new Session({
     key,
     origin: baseURL(),
     host,
     ...kept,
-    tab: (stage ?? local(() => sessionStorage)).store,
+    store,
+    tab: page?.tab ?? (stage ?? local(() => sessionStorage)).store,
     reload: () => location.reload(),
     view: stage ? undefined : keptView(window, key),
   });
   remember?.(session);
+  page?.follow(session);
   host.on('mode', () => void language(session));
   void import('./background').then(
-    (m) => m.work(session, host, key, kept.store, !remember),
+    (m) => m.work(session, host, key, store, !remember),
     () => {
       session.defaultGreeting = true;
       session.emit('change', null);

@@ -14,9 +14,9 @@ export class PendingMessages {
     });
   }
 
-  /** Whether a conversation is being started, or an accepted message waits for its event. */
+  /** Whether a message is on its way, or an accepted one waits for its event. */
   get inFlight(): boolean {
-    return this.#outbox.of(NEW).length > 0 || this.#echoes.length > 0;
+    return this.#outbox.items.some((item) => item.state !== 'failed') || this.#echoes.length > 0;
   }
 
   /** Returns the pending messages of a conversation, except those that are among its loaded events. */

@@ -108,6 +108,8 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
   rated = '';
   /** The number of attached files that a reload would lose. */
   holding = 0;
+  /** Whether the page can store entries for a frame without storage. It is undefined until the page has answered. */
+  pageStores?: boolean;
 
   #prefix: string;
   #store: Store;
@@ -215,7 +217,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
 
   /**
    * Whether the next page loads the chat at once. A first message counts from the moment it is sent, because the
-   * visitor may leave the page before the server answers.
+   * visitor may leave the page before the server answers. So does a message to a closed conversation.
    */
   get known(): boolean {
     return this.pending.inFlight || this.convs.some((c) => c.status !== 'closed');
@@ -223,7 +225,16 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
 
   /** Whether the visitor is recognized after a reload: by the frame's storage, a sign-in, or the page (remember.ts). */
   get remembered(): boolean {
-    return this.lasting || this.customer.signedIn || !!(this.inbox?.remember_on_site && this.host.origin);
+    return this.lasting || this.customer.signedIn || (this.#siteRemembers && this.pageStores !== false);
+  }
+
+  /** Whether unsent messages and drafts survive a reload: in the frame's storage, or in the page's (pageStore.ts). */
+  get keepsUnsent(): boolean {
+    return this.lasting ? this.outbox.stored : this.#siteRemembers && this.pageStores === true;
+  }
+
+  get #siteRemembers(): boolean {
+    return !!(this.inbox?.remember_on_site && this.host.origin);
   }
 
   /** Returns whether somebody answers a new conversation about a topic. A ticket does not go to the inbox's bot. */
@@ -296,6 +307,12 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
       this.markSeen();
       this.changed();
     });
+  }
+
+  /** Removes what is stored of conversations that were erased while the page was closed or had no connection. */
+  removeErased(): void {
+    const last = this.#store.get('last');
+    if (last && !this.convs[0]) this.#remove(last);
   }
 
   /** Schedules the change event, after which the screens are rendered again. */
@@ -378,9 +395,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     this.availability = ok.availability ?? null;
     this.page.availability(this.availability);
     this.#conversations.replace(ok.conversations ?? []);
-    // The conversations may have been erased while the page was closed or had no connection.
-    const last = this.#store.get('last');
-    if (last && !this.convs[0]) this.#remove(last);
+    this.removeErased();
     this.#chooseCurrent(before, first);
     this.#loadCurrent();
     this.places.resume(this.convs);

@@ -7,8 +7,8 @@ import type { Session } from './session';
 
 /** Explains to the customer why the conversation on screen waits. */
 export function waitStatus(session: Session, place = session.place): { title: string; more?: string } {
-  if (!session.ticket) return waitWords(place, formerAgent(session.thread?.events ?? []));
-  const answer = answerWords(session.inbox?.mail, session.customer.identity.email);
+  if (!session.ticket) return waitWords(place, formerAgent(session.thread?.events ?? []), session.remembered);
+  const answer = answerWords(session.inbox?.mail, session.remembered, session.customer.identity.email);
   return ticketWords(session.conv?.number, answer, session.availabilityFor());
 }
 
@@ -27,7 +27,8 @@ export function announceWait(session: Session, say: (text: string) => void): () 
  * Returns why a customer is waiting. The title is shown in the header and above the text field, and `more` explains
  * what happens next.
  */
-export function waitWords(place: Place | null, agent?: string): { title: string; more?: string } {
+export function waitWords(place: Place | null, agent?: string, remembered = true): { title: string; more?: string } {
+  const answer = answerWords(false, remembered);
   const until = place?.returnUntil;
   if (until && agent)
     return {
@@ -35,12 +36,12 @@ export function waitWords(place: Place | null, agent?: string): { title: string;
       more: t('colleagueSoon', { name: agent, time: when(until, until) }),
     };
   if (place?.closed || place?.say) {
-    const more = [place.say, place.closed && opening({ opens_at: place.opensAt }), place.closed && t('messageKept')]
+    const more = [place.say, place.closed && opening({ opens_at: place.opensAt }), place.closed && answer]
       .filter(Boolean)
       .join(' ');
     return { title: t(place.closed || place.unstaffed ? 'nobodyAvailable' : 'looking'), more };
   }
-  if (place?.unstaffed) return { title: t('nobodyAvailable'), more: t('messageKept') };
+  if (place?.unstaffed) return { title: t('nobodyAvailable'), more: answer };
   return { title: t('looking') };
 }
 

@@ -67,6 +67,7 @@ export const de = {
   keepsPlace: 'Lesen Sie ruhig weiter. Ihr Platz bleibt Ihnen, solange diese Seite offen ist.',
   waiting: 'Warten',
   nobodyAvailable: 'Im Moment ist niemand erreichbar',
+  answerWhileOpen: 'Sie sehen die Antwort nur, solange diese Seite offen bleibt.',
   messageKept:
     'Ihre Nachricht bleibt gespeichert. Die Antwort finden Sie hier, auch wenn Sie die Seite schließen und später wiederkommen.',
   subject: 'Betreff',

@@ -71,6 +71,7 @@ export const en = {
   keepsPlace: 'Read on if you like. Your place is kept while this page is open.',
   waiting: 'Waiting',
   nobodyAvailable: 'Nobody is available at the moment',
+  answerWhileOpen: 'You see the answer only while this page stays open.',
   messageKept: 'Your message is kept. You get the answer here, also if you close this page and come back later.',
   subject: 'Subject',
   sendMessage: 'Send the message',

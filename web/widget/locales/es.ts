@@ -67,6 +67,7 @@ export const es = {
   keepsPlace: 'Siga leyendo si quiere. Su puesto se conserva mientras esta página esté abierta.',
   waiting: 'En espera',
   nobodyAvailable: 'En este momento no hay nadie disponible',
+  answerWhileOpen: 'Solo verá la respuesta mientras esta página siga abierta.',
   messageKept: 'Su mensaje queda guardado. Encontrará la respuesta aquí, aunque cierre esta página y vuelva más tarde.',
   subject: 'Asunto',
   sendMessage: 'Enviar el mensaje',

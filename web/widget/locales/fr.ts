@@ -67,6 +67,7 @@ export const fr = {
   keepsPlace: 'Continuez votre lecture si vous voulez. Votre place est gardée tant que cette page est ouverte.',
   waiting: 'Attente',
   nobodyAvailable: 'Personne n’est disponible pour le moment',
+  answerWhileOpen: 'Vous ne verrez la réponse que si cette page reste ouverte.',
   messageKept:
     'Votre message est conservé. Vous trouverez la réponse ici, même si vous fermez cette page et revenez plus tard.',
   subject: 'Objet',

@@ -72,6 +72,7 @@ export const pl = {
   keepsPlace: 'Możesz spokojnie czytać dalej. Twoje miejsce czeka, dopóki ta strona jest otwarta.',
   waiting: 'Oczekiwanie',
   nobodyAvailable: 'W tej chwili nikt nie jest dostępny',
+  answerWhileOpen: 'Odpowiedź zobaczysz tylko, dopóki ta strona jest otwarta.',
   messageKept:
     'Twoja wiadomość została zapisana. Odpowiedź znajdziesz tutaj, także jeśli zamkniesz tę stronę i wrócisz później.',
   subject: 'Temat',
