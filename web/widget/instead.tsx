@@ -16,9 +16,11 @@ export function Instead({ session, stay }: { session: Session; stay: () => void 
   const answer = answerWords(session.inbox?.mail, session.remembered, session.customer.identity.email);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => (box.current?.querySelector('input') ?? box.current)?.focus(), []);
+  const [shown] = useState(() => new AbortController());
+  useEffect(() => () => shown.abort(), [shown]);
   const give = async (email: string) => {
     try {
-      await leaveMessage(session, email);
+      await leaveMessage(session, email, shown.signal);
     } catch (error) {
       if (refusalOf(error).code === 'email_required') setLacks(true);
       throw error;

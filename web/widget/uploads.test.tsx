@@ -3,13 +3,14 @@ import { type FileRef, memory, type Store } from '@parley/client';
 import { render } from 'preact';
 import { act } from 'preact/test-utils';
 import { afterEach, expect, test, vi } from 'vitest';
-import { World } from '../client/fake';
+import { settle, World } from '../client/fake';
 import { Host } from './host';
+import { leaveMessage } from './leave';
 import { Session } from './session';
 import { useUploads } from './uploads';
 
 const sent = vi.hoisted(
-  () => [] as { ok: (file: FileRef) => void; signal: AbortSignal; progress: (part: number) => void }[],
+  () => [] as { ok: (file: FileRef | Promise<never>) => void; signal: AbortSignal; progress: (part: number) => void }[],
 );
 vi.mock('@parley/client', async (original) => ({
   ...(await original<object>()),
@@ -87,4 +88,55 @@ test('an upload goes on while the visitor is elsewhere, and its file is sent to 
   await act(async () => sent.at(-1)!.ok(file));
   expect(session.outbox.items).toMatchObject([{ conv: 'cnv_a', files: [file] }]);
   expect([session.holding, await show('cnv_a')]).toEqual([0, []]);
+});
+
+/** Returns a waiting customer who has typed a text, and whose photo is still being uploaded. */
+async function waitingWithPhoto() {
+  const { session, show } = load(memory(), memory());
+  session.start();
+  const conversations = [{ conv: 'cnv_a', number: 1, status: 'new', seq: 0, started_at: 1, unread: 0 } as never];
+  const peer = await (session.connection.env as World).connect({ conversations });
+  await show('cnv_a');
+  session.drafts.set('cnv_a', 'The pole is bent');
+  await act(() => files.add([new File(['abc'], 'pole.jpg')]));
+  const photo = { hash: 'h', name: 'pole.jpg', size: 3, type: 'image/jpeg' };
+  const commands = () => peer.frames.filter((f) => f.cmd === 'send' || f.cmd === 'ticket').map((f) => [f.cmd, f.body]);
+  return { session, show, peer, photo, commands };
+}
+
+test.each([
+  ['cnv_a', {}],
+  ['cnv_b', { moved: { conv: 'cnv_b', number: 2 } }],
+])('"Leave a message" sends text and photo before %s becomes a ticket', async (conv, answer) => {
+  const { session, show, peer, photo, commands } = await waitingWithPhoto();
+  const leaving = leaveMessage(session, 'anna@posteo.example');
+  await settle();
+  expect(commands()).toEqual([]);
+  sent.at(-1)!.ok(photo);
+  await settle();
+  expect(commands()).toEqual([['send', { conv: 'cnv_a', text: 'The pole is bent', files: [photo] }]]);
+  peer.ok(peer.of('send')[0]!, { seq: 3, at: 1, ...answer });
+  await settle();
+  expect(commands()[1]).toEqual(['ticket', { conv, email: 'anna@posteo.example' }]);
+  peer.ok(peer.of('ticket')[0]!, { conv, number: 1, seq: 4, at: 1 });
+  await leaving;
+  expect([await show('cnv_a'), session.drafts.get('cnv_a')]).toEqual([[], '']);
+});
+
+test('"Leave a message" sends nothing if the upload fails', async () => {
+  const { session, commands } = await waitingWithPhoto();
+  const leaving = leaveMessage(session, 'anna@posteo.example');
+  sent.at(-1)!.ok(Promise.reject(new Error('lost')));
+  await expect(leaving).rejects.toMatchObject({ code: 'file_refused' });
+  expect([commands(), session.drafts.get('cnv_a')]).toEqual([[], 'The pole is bent']);
+});
+
+test('"Keep waiting" during the upload leaves text and photo in the field', async () => {
+  const { session, show, photo, commands } = await waitingWithPhoto();
+  const stay = new AbortController();
+  const leaving = leaveMessage(session, 'anna@posteo.example', stay.signal);
+  stay.abort();
+  sent.at(-1)!.ok(photo);
+  await leaving;
+  expect([commands(), await show('cnv_a')]).toEqual([[], ['pole.jpg done']]);
 });

@@ -42,6 +42,10 @@ interface Tray {
   current: Upload[];
   /** Renders the text field that shows them; undefined while the visitor is elsewhere. */
   redraw?: (all: Upload[]) => void;
+  /** Changes the files, and stores and shows the result. */
+  update?: (change: (all: Upload[]) => Upload[]) => void;
+  /** Is called after the next change. */
+  changed?: () => void;
 }
 
 /** The trays by conversation: the one on screen, and those that the visitor has left during an upload. */
@@ -54,6 +58,34 @@ const going = (u: Upload) => u.state === 'going';
 function hold(session: Session): void {
   const trays = [...traysOf.get(session)!.values()];
   session.holding = trays.flatMap((tray) => (tray.redraw ? tray.current : tray.current.filter(going))).length;
+}
+
+/** Returns the files that are attached to the message being written, except for those that were refused. */
+export function attached(session: Session, conv: string): Upload[] {
+  return (
+    traysOf
+      .get(session)
+      ?.get(conv)
+      ?.current.filter((u) => u.state !== 'failed') ?? []
+  );
+}
+
+/** Waits until no file of a conversation is being uploaded, and returns one whose upload has failed meanwhile. */
+export async function uploadsEnded(session: Session, conv: string): Promise<Upload | undefined> {
+  const tray = traysOf.get(session)?.get(conv);
+  const ids = attached(session, conv).map((u) => u.id);
+  while (tray?.current.some((u) => going(u))) await new Promise<void>((done) => (tray.changed = done));
+  return tray?.current.find((u) => u.state === 'failed' && ids.includes(u.id));
+}
+
+/** Removes the uploaded files from the message being written, and returns them. */
+export function takeUploaded(session: Session, conv: string): FileRef[] {
+  const done = attached(session, conv).filter((u) => u.state === 'done');
+  traysOf
+    .get(session)
+    ?.get(conv)
+    ?.update?.((all) => all.filter((u) => !done.includes(u)));
+  return done.map((u) => u.file!);
 }
 
 /**
@@ -89,6 +121,7 @@ export function useUploads(session: Session) {
     latest.redraw?.(all);
     hold(session);
     keep();
+    latest.changed?.();
   };
   const put = (id: number, change: Partial<Upload>) =>
     update((all) => all.map((u) => (u.id === id ? { ...u, ...change } : u)));
@@ -96,6 +129,7 @@ export function useUploads(session: Session) {
     const trays = traysOf.get(session) ?? new Map<string | null, Tray>();
     traysOf.set(session, trays.set(conv, latest));
     latest.redraw = redraw;
+    latest.update = update;
     hold(session);
     keep();
     return () => {
