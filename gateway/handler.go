@@ -34,12 +34,8 @@ func (g *Gateway) pages(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.URL.Path == "/widget-page.js" {
 		h.Set("Vary", "Origin")
-		if g.inboxOf(r).GetArchived() {
-			withoutChat(w, "'is archived'")
-			return
-		}
 		if !g.shownOn(r, r.Header.Get("Origin")) {
-			withoutChat(w, "'does not allow the site ' + location.origin")
+			withoutChat(w)
 			return
 		}
 		if g.placed(w, r) {

@@ -26,6 +26,9 @@ const bare = "bare"
 // placed serves a module in place of widget-page.js that moves and colours the launcher before it is drawn, and says whether somebody
 // answers. The loader waits for this module anyway, and the policy of a page may allow our scripts but no requests. It reports false for an
 // unknown inbox, and when the module itself is requested.
+//
+// An archived inbox keeps its chat for the visitors whom the loader knows. They can still write in their conversations,
+// so they must be able to read the answers.
 func (g *Gateway) placed(w http.ResponseWriter, r *http.Request) bool {
 	b := g.inboxOf(r)
 	if b == nil || r.URL.Query().Has(bare) {
@@ -43,14 +46,19 @@ func (g *Gateway) placed(w http.ResponseWriter, r *http.Request) bool {
 	}
 	w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-cache")
-	_, _ = fmt.Fprintf(w, "import keep from './widget-page.js?key=%s&%s'\nexport default (attach, show) => keep(%s, show, '%s')\n",
-		id.Format(id.Inbox, inbox), bare, attach, g.options.Hub.Availability(r.Context(), inbox).State)
+	start := fmt.Sprintf("keep(%s, show, '%s')", attach, g.options.Hub.Availability(r.Context(), inbox).State)
+	if b.Archived {
+		start = "known ? " + start + " : console.warn('parley: no chat here, because its inbox is archived')"
+	}
+	_, _ = fmt.Fprintf(w, "import keep from './widget-page.js?key=%s&%s'\n", id.Format(id.Inbox, inbox), bare)
+	_, _ = fmt.Fprintf(w, "export default (attach, show, state, known) => %s\n", start)
 	return true
 }
 
-// withoutChat serves a module in place of widget-page.js with which the loader draws nothing. reason is an expression.
-func withoutChat(w http.ResponseWriter, reason string) {
+// withoutChat serves a module in place of widget-page.js with which the loader draws nothing.
+func withoutChat(w http.ResponseWriter) {
 	w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-cache")
-	_, _ = fmt.Fprintf(w, "console.warn('parley: no chat here, because its inbox ' + %s)\n", reason)
+	_, _ = fmt.Fprintln(w,
+		"console.warn('parley: no chat here, because its inbox does not allow the site ' + location.origin)")
 }

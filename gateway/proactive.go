@@ -40,7 +40,7 @@ func (g *Gateway) proactive(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	hasRules := c.HasProactiveRules(id.FromBytes(b.Id))
-	if b.Proactive == "" && !hasRules {
+	if b.Archived || b.Proactive == "" && !hasRules {
 		_, _ = io.WriteString(w, "// This inbox has no proactive message.\n")
 		return
 	}

@@ -180,7 +180,9 @@ type Inbox struct {
 
 	GreetingTranslated bool `json:"greeting_translated,omitempty" public:"true" doc:"the greeting has versions for languages, which read_greeting returns"`
 
-	RememberOnSite bool `json:"remember_on_site,omitempty" public:"true" doc:"the page around the chat may store the secret of an anonymous visitor"`
+	RememberOnSite bool `json:"remember_on_site,omitempty" public:"true" doc:"the page around the chat may store the secret of an anonymous visitor, and what a visitor has not sent yet"`
+
+	Archived bool `json:"archived,omitempty" public:"true" doc:"no conversation starts; those that are not closed continue"`
 }
 
 // Link is a link in the chat.

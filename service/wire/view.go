@@ -205,7 +205,7 @@ func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 		ID: id.Format(id.Inbox, id.FromBytes(b.Id)), Name: centre.CustomerReader.InboxName(b), Anonymous: !asksWho(b, c), Peek: b.Peek, Rating: b.Rating,
 		Brand: b.Brand, Centre: c.PublicName(b), Form: form(c.Form(b)), TicketForm: form(c.TicketForm(b)), Topics: topics(b), Consent: b.Consent, ConsentLink: b.ConsentLink, Articles: b.Articles,
 		Logo: b.Logo, Notice: b.Notice, Mail: c.Mailboxes[id.FromBytes(b.Id)].GetSmtp() != nil, NoForm: b.NoForm, Labels: b.FieldLabels(),
-		Bot: botOrNone(c.InboxBot(b).GetId(), c), RememberOnSite: b.RememberOnSite,
+		Bot: botOrNone(c.InboxBot(b).GetId(), c), RememberOnSite: b.RememberOnSite, Archived: b.Archived,
 	}
 	out.Greeting, out.GreetingTranslated = Greeting(b, c, "")
 	for _, l := range b.Links {

@@ -29,6 +29,8 @@ function load(): void {
   const phone = matchMedia(PHONE);
   const kept = recall();
   const site = siteStorage(key, set.cookieDomain);
+  /** Whether the visitor has a conversation. The chat is then loaded at once, also that of an archived inbox. */
+  const known = kept.known || site.read().known;
   let { locale = '', theme = 'auto' } = set;
   let open = false;
   let hidden = !!set.launcher;
@@ -93,7 +95,7 @@ function load(): void {
   // Answered without a keeper where the inbox does not allow this site: nothing is drawn. A page or a server that does
   // not know it goes without.
   import(/* @vite-ignore */ `${base.href}widget-page.js?key=${key}`).then(
-    (keeper) => page.parleyLoaded === loaded && keeper.default?.(attach, show),
+    (keeper) => page.parleyLoaded === loaded && keeper.default?.(attach, show, '', known),
     () => page.parleyLoaded === loaded && attach(),
   );
 
@@ -226,7 +228,7 @@ function load(): void {
     paint();
     tell();
   };
-  if (kept.known || site.read().known) boot();
+  if (known) boot();
 }
 
 /** Stored for the next page: whether this visitor has a conversation, and the colour of the launcher. */

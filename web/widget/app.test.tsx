@@ -58,6 +58,61 @@ async function chat() {
   return { world, peer, session, drawn };
 }
 
+/** Renders the hosted page with conversations that have no events. */
+async function hosted(inbox: object, conversations: object[] = [], more: object = {}) {
+  const world = new World();
+  const host = new Host(window, true);
+  const session = new Session({ key: 'inb_1', origin: 'http://x', host, store: memory(), env: world });
+  render(<App session={session} host={host} />, document.body);
+  session.start();
+  const shop = { id: 'inb_1', name: 'Shop', anonymous: false, centre: 'Shop', peek: false, rating: false, ...inbox };
+  const convs = conversations.map((c) => ({ conv: 'cnv_1', number: 7, seq: 0, started_at: 1, unread: 0, ...c }));
+  const peer = await world.connect({ inbox: shop, conversations: convs as never, ...more });
+  const drawn = async () => {
+    for (let n = 0; n < 3; n++) {
+      await vi.advanceTimersByTimeAsync(100);
+      await vi.dynamicImportSettled();
+    }
+    return document.body.textContent;
+  };
+  await drawn();
+  const button = (name: string) => [...document.querySelectorAll('button')].find((b) => b.textContent === name);
+  return {
+    session,
+    peer,
+    shop,
+    drawn,
+    button,
+    press: (name: string) => (button(name)!.click(), drawn()),
+    type(selector: string, value: string) {
+      const field = Object.assign(document.querySelector<HTMLInputElement>(selector)!, { value });
+      field.dispatchEvent(new Event('input', { bubbles: true }));
+      return drawn();
+    },
+  };
+}
+
+test('an inbox that is archived says so in place of its form, and leaves the typed text to copy', async () => {
+  const { peer, shop, drawn, type } = await hosted({});
+  await type('[name=text]', 'Is the tent warm?');
+  peer.say({ ev: 'inbox', body: { ...shop, archived: true } });
+  expect(await drawn()).toContain('We take no new conversations here');
+  expect(document.querySelector('form')).toBeNull();
+  expect(document.querySelector('textarea')).toMatchObject({ readOnly: true, value: 'Is the tent warm?' });
+});
+
+test.each([
+  ['resolved', true],
+  ['closed', false],
+])('in an archived inbox, a %s conversation has a text field and is on the next page: %s', async (status, want) => {
+  const { session, peer, drawn } = await hosted({ archived: true }, [{ status }]);
+  expect([document.querySelector('.tx textarea') !== null, session.known]).toEqual([want, want]);
+  session.show(null);
+  expect(await drawn()).not.toContain('New conversation');
+  peer.say({ ev: 'message', conv: 'cnv_1', seq: 1, at: 1, body: { from: { kind: 'agent' }, text: 'Yes' } });
+  expect(session.known, 'with an unread answer').toBe(true);
+});
+
 test('the live region has the newest announcement, and none that is no longer true', async () => {
   const { peer, drawn } = await chat();
   const region = document.querySelector('p.vh[role=status]')!;

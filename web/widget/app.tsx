@@ -15,6 +15,7 @@ const Form = later(() => import('./form').then((m) => m.Form));
 const List = later(() => import('./list').then((m) => m.List));
 const HelpCentre = later(() => import('./helpCentre').then((m) => m.HelpCentre));
 const Refused = later(() => import('./refused').then((m) => m.Refused));
+const Archived = later(() => import('./refused').then((m) => m.Archived));
 const ConversationView = later(() => import('./conversation').then((m) => m.ConversationView));
 const Spoken = later(() => import('./conversation').then((m) => m.Spoken));
 
@@ -152,7 +153,11 @@ function Screen({ session, host }: Props) {
       />
       <Strip session={session} />
       {help}
-      <Form key={session.drafts.revision} session={session} before={<Skeleton late />} />
+      {inbox.archived ? (
+        <Archived session={session} />
+      ) : (
+        <Form key={session.drafts.revision} session={session} before={<Skeleton late />} />
+      )}
     </>
   );
 }

@@ -24,6 +24,7 @@ export { Direct } from './direct';
 export { Spoken } from './spoken';
 
 const Rating = later(() => import('./rating').then((m) => m.Rating));
+const Archived = later(() => import('./refused').then((m) => m.Archived));
 const Mailing = later(() => import('./mailing').then((m) => m.Mailing));
 
 /** How long after its end a conversation can be rated. */
@@ -172,7 +173,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
                 {conv.score ? t('changeRating') : t('rateChat')}
               </button>
             )}
-            {over && !asks && (
+            {over && !asks && !inbox?.archived && (
               <button type="button" role="menuitem" onClick={() => session.show(NEW)}>
                 {t('newConversation')}
               </button>
@@ -232,10 +233,14 @@ export function ConversationView({ session, back }: { session: Session; back?: (
                 </button>
               </div>
             )}
-            <Composer
-              session={session}
-              hint={over && !merge ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
-            />
+            {inbox?.archived && conv?.status === 'closed' && !merge ? (
+              <Archived session={session} />
+            ) : (
+              <Composer
+                session={session}
+                hint={over && !merge ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
+              />
+            )}
           </>
         )}
       </div>

@@ -18,7 +18,7 @@ export function List({ session }: { session: Session }) {
           <Entry key={conv.conv} conv={conv} now={now} show={() => session.show(conv.conv)} />
         ))}
       </nav>
-      {!open && (
+      {!open && !session.inbox?.archived && (
         <div class="foot">
           <button type="button" class="btn pri" onClick={() => session.show(NEW)}>
             <Icon of={plus} small />

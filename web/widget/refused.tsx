@@ -1,5 +1,5 @@
 import './refused.css';
-import type { WireError } from '@parley/client';
+import { NEW, type WireError } from '@parley/client';
 import { ban, refresh } from '../kit/icons';
 import { format } from './format';
 import { Icon } from './icon';
@@ -32,6 +32,34 @@ export function Refused({ error, session }: { error: WireError; session: Session
       >
         {kind === 'old' ? refusedText('loadAgain') : refusedText('lookAgain')}
       </button>
+    </div>
+  );
+}
+
+/**
+ * Stands in place of the form of an archived inbox, or of the text field of one of its closed conversations. A visitor
+ * who was already writing can copy the text.
+ */
+export function Archived({ session }: { session: Session }) {
+  const { conv } = session;
+  const draft = session.drafts.get(conv?.conv ?? NEW);
+  return (
+    <div class={conv ? 'foot refused' : 'pad refused'}>
+      {!conv && (
+        <>
+          <span class="av anon" aria-hidden="true">
+            <Icon of={ban} />
+          </span>
+          <h2>{refusedText('archivedTitle')}</h2>
+        </>
+      )}
+      <p role="status">{refusedText('archivedText')}</p>
+      {draft && (
+        <label>
+          <span class="lbl">{refusedText('unsent')}</span>
+          <textarea class="in" dir="auto" rows={3} readOnly value={draft} />
+        </label>
+      )}
     </div>
   );
 }

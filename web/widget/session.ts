@@ -220,7 +220,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
    * visitor may leave the page before the server answers. So does a message to a closed conversation.
    */
   get known(): boolean {
-    return this.pending.inFlight || this.convs.some((c) => c.status !== 'closed');
+    return this.pending.inFlight || this.convs.some((c) => c.status !== 'closed' || c.unread > 0);
   }
 
   /** Whether the visitor is recognized after a reload: by the frame's storage, a sign-in, or the page (remember.ts). */

@@ -35,6 +35,7 @@ func TestArchivedInbox(t *testing.T) {
 			t.Helper()
 			expect(code, admin, "put_inbox", object{
 				"id": key, "name": "Old shop", "queue": queue, "style": "live", "anonymous": true, "archived": archived,
+				"proactive": "Can we help?",
 			})
 		}
 		receiveMail := object{"inbox": key, "push": object{"secret": strings.Repeat("s", 32)}}
@@ -51,11 +52,17 @@ func TestArchivedInbox(t *testing.T) {
 		putInbox("", true)
 
 		expect("unknown_inbox", customer(2), "start", object{"text": "Hello"})
+		if _, hello := h.visitor(id.ID{7}, 2); !hello.Inbox.Archived {
+			t.Error("the hosted page is not told that the inbox is archived")
+		}
 		expect("", customer(1), "history", object{"conv": open.Conv})
 		expect("inbox_archived", admin, "put_mail", receiveMail)
 		module := h.getPage("/widget-page.js?key=" + key)
-		if got := module.Body.String(); !strings.Contains(got, "is archived") || strings.Contains(got, "export") {
+		if got := module.Body.String(); !strings.Contains(got, "is archived") || !strings.Contains(got, "known ? keep(") {
 			t.Errorf("the loader gets %s", got)
+		}
+		if got := h.getPage("/proactive.js?key=" + key).Body.String(); strings.Contains(got, "Can we help?") {
+			t.Errorf("visitors are invited by %s", got)
 		}
 
 		putQueue("", true)

@@ -13,4 +13,7 @@ export const words = {
   oldText: 'Dieses Fenster ist von vorher. Laden Sie die Seite neu; Ihr Gespräch ist noch da.',
   lookAgain: 'Noch einmal schauen',
   loadAgain: 'Neu laden',
+  archivedTitle: 'Dieser Chat ist geschlossen',
+  archivedText: 'Wir nehmen hier keine neuen Gespräche an. Bitte erreichen Sie uns auf einem anderen Weg.',
+  unsent: 'Ihr Text, der nicht gesendet wurde',
 };

@@ -10,4 +10,7 @@ export const words = {
   oldText: 'This window is from before. Load the page again; your conversation is still there.',
   lookAgain: 'Look again',
   loadAgain: 'Load again',
+  archivedTitle: 'This chat is closed',
+  archivedText: 'We take no new conversations here. Please contact us another way.',
+  unsent: 'Your text, which was not sent',
 };

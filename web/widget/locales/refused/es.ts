@@ -11,4 +11,7 @@ export const words = {
   oldText: 'Esta ventana es de antes. Vuelva a cargar la página; su conversación sigue ahí.',
   lookAgain: 'Mirar otra vez',
   loadAgain: 'Volver a cargar',
+  archivedTitle: 'Este chat está cerrado',
+  archivedText: 'Aquí ya no aceptamos conversaciones nuevas. Contáctenos por otro medio.',
+  unsent: 'Su texto, que no se ha enviado',
 };

@@ -12,4 +12,7 @@ export const words = {
   oldText: 'Cette fenêtre date d’avant. Rechargez la page ; votre conversation est toujours là.',
   lookAgain: 'Regarder de nouveau',
   loadAgain: 'Recharger',
+  archivedTitle: 'Ce chat est fermé',
+  archivedText: 'Nous n’acceptons plus de nouvelles conversations ici. Veuillez nous contacter autrement.',
+  unsent: 'Votre texte, qui n’a pas été envoyé',
 };

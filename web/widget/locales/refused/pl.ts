@@ -11,4 +11,7 @@ export const words = {
   oldText: 'To okno jest sprzed zmiany. Wczytaj stronę ponownie; Twoja rozmowa nadal tu jest.',
   lookAgain: 'Sprawdź ponownie',
   loadAgain: 'Wczytaj ponownie',
+  archivedTitle: 'Ten czat jest zamknięty',
+  archivedText: 'Nie przyjmujemy tu nowych rozmów. Skontaktuj się z nami w inny sposób.',
+  unsent: 'Twój tekst, który nie został wysłany',
 };
