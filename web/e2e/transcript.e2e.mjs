@@ -18,7 +18,7 @@ after(async () => {
   site.close();
 });
 
-test('a transcript: asks for an address that is not known, then says how far it is; a failed one can be requested again', async () => {
+test('a transcript: asks for an address that is not known, then says how far it is; a refused address can be corrected', async () => {
   let known = false;
   const answers = {
     give_email({ id }, game) {
@@ -41,13 +41,16 @@ test('a transcript: asks for an address that is not known, then says how far it 
   const report = (seq, state, why) => game.event('mail', 'cnv_1', seq, { kind: 'transcript', state, why });
   await frame.getByRole('button', { name: 'Send by e-mail' }).click();
   const strip = frame.locator('.strip');
-  await strip.getByLabel('E-mail').fill('anna@posteo.example');
+  await strip.getByLabel('E-mail').fill('anna@posteo.exmaple');
   await strip.getByRole('button', { name: 'Send by e-mail' }).click();
   await strip.getByText('Requested').waitFor();
   report(8, 'requested');
-  await strip.getByText('Being sent by e-mail anna@posteo.example').waitFor();
+  await strip.getByText('Being sent by e-mail anna@posteo.exmaple').waitFor();
   report(9, 'failed', 'mail_refused');
-  await strip.getByRole('button', { name: 'Try again' }).click();
+  await strip.getByText('The mail server has refused anna@posteo.exmaple').waitFor();
+  await strip.getByRole('button', { name: 'Change e-mail address' }).click();
+  await strip.getByLabel('E-mail').fill('anna@posteo.example');
+  await strip.getByRole('button', { name: 'Send by e-mail' }).click();
   await game.wait('transcript', 3);
   report(10, 'requested');
   report(11, 'sent');

@@ -265,3 +265,16 @@ test.each([
   expect(document.body.textContent).toContain('Can I help?');
   expect(document.body.textContent.includes('Nobody is available')).toBe(ticket);
 });
+
+test('the customer of a ticket corrects a mistyped address', async () => {
+  const { session, peer, drawn, press, type } = await hosted({ mail: true }, [{ status: 'new', kind: 'ticket' }]);
+  session.customer.identity = { name: '', email: 'anna@posteo.exmaple' };
+  expect(await drawn()).toContain('anna@posteo.exmaple');
+  await press('Change e-mail address');
+  expect(document.activeElement).toMatchObject({ value: 'anna@posteo.exmaple' });
+  await type('.change input', 'anna@posteo.example');
+  await press('Save');
+  expect(peer.of('give_email').map((f) => f.body)).toEqual([{ email: 'anna@posteo.example' }]);
+  peer.ok(peer.of('give_email')[0]!);
+  expect(await drawn()).toContain('We answer by e-mail to anna@posteo.example');
+});

@@ -1,14 +1,22 @@
+import { Refusal } from '@parley/client';
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { oct } from '../kit/icons';
+import { conversationText } from './conversationTexts';
 import { emailFault } from './format';
 import { Avatar, Icon } from './icon';
 import type { Session } from './session';
 import { t, errorText } from './i18n';
 
-/** Answers the question for the e-mail address. Errors: Refusal. */
+const SIGNED_EMAIL = 'signed_email';
+
+/** Gives or corrects the e-mail address, also that of the conversations that exist. Errors: Refusal. */
 export async function giveEmail({ connection, customer, drafts }: Session, email: string): Promise<void> {
-  await connection.call('give_email', { email });
+  await connection.call('give_email', { email }).catch((error) => {
+    // The address that the site has signed cannot be replaced by a typed one.
+    const signed = customer.signedIn && refusalOf(error).code === 'forbidden';
+    throw signed ? new Refusal({ code: SIGNED_EMAIL, message: '' }) : error;
+  });
   drafts.set('email', '');
   customer.identity = { ...customer.identity, email };
 }
@@ -39,14 +47,50 @@ export function Ask({ session }: { session: Session }) {
           />
         )}
       </div>
+      {email && !session.ticket && (
+        <div class="wm c">
+          <span />
+          <ChangeEmail session={session} />
+        </div>
+      )}
     </>
+  );
+}
+
+/** A button that opens the field in which the customer corrects the e-mail address. */
+export function ChangeEmail({ session }: { session: Session }) {
+  const [open, setOpen] = useState<boolean>();
+  const box = useRef<HTMLDivElement>(null);
+  // The field and the button replace each other, and the focus would be lost with them.
+  useEffect(() => {
+    if (open !== undefined) box.current!.querySelector<HTMLElement>('input, button')!.focus();
+  }, [open]);
+  function close(): void {
+    session.drafts.set('email', '');
+    setOpen(false);
+  }
+  const give = (email: string) => giveEmail(session, email).then(close);
+  return (
+    <div ref={box} class="change">
+      {open ? (
+        <EmailForm session={session} class="ask" button={t('giveEmail')} give={give}>
+          <button type="button" class="btn" onClick={close}>
+            {conversationText('cancel')}
+          </button>
+        </EmailForm>
+      ) : (
+        <button type="button" class="link" onClick={() => setOpen(true)}>
+          {conversationText('changeEmail')}
+        </button>
+      )}
+    </div>
   );
 }
 
 /** Returns the code of a refused command, and its text in the current language. */
 export function refusalOf(error: unknown): { code: string; words: string } {
   const { code = '', message } = error as { code?: string; message?: string };
-  return { code, words: errorText(code, message) };
+  return { code, words: code === SIGNED_EMAIL ? conversationText('emailOfAccount') : errorText(code, message) };
 }
 
 interface Props {
@@ -63,7 +107,7 @@ interface Props {
 
 /** The field for the e-mail address, with a button that uses it. What is typed is kept in one draft for all of them. */
 export function EmailForm({ session, class: name, button, give, asks = true, children }: Props) {
-  const [typed, setTyped] = useState(session.drafts.get('email'));
+  const [typed, setTyped] = useState(session.drafts.get('email') || session.customer.identity.email);
   const [fault, setFault] = useState('');
   const [busy, setBusy] = useState(false);
 

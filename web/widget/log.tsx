@@ -9,7 +9,7 @@ import { bot, checks, clock, down } from '../kit/conversationIcons';
 import { check, oct } from '../kit/icons';
 import { markup } from '../kit/markup';
 import { ArticleLink } from './articleLink';
-import { Ask } from './ask';
+import { Ask, ChangeEmail } from './ask';
 import { Attachment } from './attachment';
 import { Choices } from './choices';
 import { conversationText } from './conversationTexts';
@@ -155,6 +155,7 @@ export function Log({ session }: { session: Session }) {
                 )}
               </div>
             )}
+            {conv && session.ticket && session.inbox?.mail && <ChangeEmail key={conv.conv} session={session} />}
             {offersChat(session) && (
               <div style={calm}>
                 <Chat session={session} />
