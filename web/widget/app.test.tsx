@@ -278,3 +278,20 @@ test('the customer of a ticket corrects a mistyped address', async () => {
   peer.ok(peer.of('give_email')[0]!);
   expect(await drawn()).toContain('We answer by e-mail to anna@posteo.example');
 });
+
+test('a ticket that an agent has shows its number and where the answer goes, and a chat begins beside it', async () => {
+  const ticket = { status: 'open', kind: 'ticket', agent: { id: 'agt_1', name: 'Marta' } };
+  const online = { availability: { state: 'chat' } };
+  const { session, peer, drawn, press, type, button } = await hosted({ mail: true, anonymous: true }, [ticket], online);
+  expect(await drawn()).toContain('We have your message, number 7We answer by e-mail');
+  await press('Start a chat');
+  await type('[name=text]', 'Is the tent warm?');
+  await press('Start the chat');
+  peer.ok(peer.of('start')[0]!, { conv: 'cnv_2', number: 8, seq: 2, at: 2 });
+  peer.say({ ev: 'started', conv: 'cnv_2', seq: 1, at: 2, body: { number: 8 } });
+  await drawn();
+  expect(session.current).toBe('cnv_2');
+  session.show('cnv_1');
+  await drawn();
+  expect(button('Start a chat'), 'a second chat').toBeUndefined();
+});

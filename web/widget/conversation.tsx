@@ -173,7 +173,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
                 {conv.score ? t('changeRating') : t('rateChat')}
               </button>
             )}
-            {over && !asks && !inbox?.archived && (
+            {conv && !asks && session.mayBegin && (
               <button type="button" role="menuitem" onClick={() => session.show(NEW)}>
                 {t('newConversation')}
               </button>

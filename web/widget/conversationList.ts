@@ -55,9 +55,14 @@ export class ConversationList extends Emitter<Events> {
     });
   }
 
-  /** The newest conversation that has not ended. */
+  /** The chat that has not ended. A customer has at most one, and any number of tickets beside it. */
+  get chat(): Conv | undefined {
+    return this.all.find((c) => !ended(c) && c.kind !== 'ticket');
+  }
+
+  /** The chat that has not ended, or else the newest such ticket. */
   get open(): Conv | undefined {
-    return this.all.find((c) => !ended(c));
+    return this.chat ?? this.all.find((c) => !ended(c));
   }
 
   find(conv: string | null): Conv | undefined {

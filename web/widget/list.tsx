@@ -10,7 +10,6 @@ import { count, number, t } from './i18n';
 /** The list of the visitor's conversations, newest first. */
 export function List({ session }: { session: Session }) {
   const now = session.connection.now();
-  const open = session.convs.some((c) => !ended(c));
   return (
     <>
       <nav class="wl grow" aria-label={t('yourConversations')}>
@@ -18,7 +17,7 @@ export function List({ session }: { session: Session }) {
           <Entry key={conv.conv} conv={conv} now={now} show={() => session.show(conv.conv)} />
         ))}
       </nav>
-      {!open && !session.inbox?.archived && (
+      {session.mayBegin && (
         <div class="foot">
           <button type="button" class="btn pri" onClick={() => session.show(NEW)}>
             <Icon of={plus} small />

@@ -1,4 +1,4 @@
-import type { Who } from '@parley/client';
+import { ended, NEW, type Who } from '@parley/client';
 import { Component, h } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { splitCard } from '../client/articleCard';
@@ -22,7 +22,7 @@ import type { Session } from './session';
 import { authorName, count as counted, t } from './i18n';
 import { useStream } from './useStream';
 import { waitStatus } from './wait';
-import { offersChat, Waiting, waitsForAgent } from './waiting';
+import { chatOffer, Waiting, waitsForAgent } from './waiting';
 
 const Instead = later(() => import('./instead').then((m) => m.Instead));
 const Chat = later(() => import('./instead').then((m) => m.Chat));
@@ -142,7 +142,7 @@ export function Log({ session }: { session: Session }) {
             </RowBoundary>
           );
         })}
-        {waiting && (
+        {(waiting || (conv && session.ticket && !ended(conv))) && (
           <Waiting place={session.place} words={waitStatus(session)}>
             {conv && !session.ticket && (
               <div style={calm}>
@@ -156,10 +156,15 @@ export function Log({ session }: { session: Session }) {
               </div>
             )}
             {conv && session.ticket && session.inbox?.mail && <ChangeEmail key={conv.conv} session={session} />}
-            {offersChat(session) && (
+            {chatOffer(session) === 'instead' && (
               <div style={calm}>
                 <Chat session={session} />
               </div>
+            )}
+            {chatOffer(session) === 'beside' && (
+              <button type="button" class="btn" onClick={() => session.show(NEW)}>
+                {conversationText('startChat')}
+              </button>
             )}
           </Waiting>
         )}

@@ -188,6 +188,11 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     return this.#conversations.all;
   }
 
+  /** Whether the customer can begin another conversation, which is possible beside tickets. */
+  get mayBegin(): boolean {
+    return !this.#conversations.chat && !this.inbox?.archived;
+  }
+
   get unread(): number {
     return this.convs.reduce((sum, c) => sum + (c.unread ?? 0), 0);
   }
@@ -412,7 +417,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     if (this.current === NEW || this.conv) return;
     this.current = null;
     // A running chat comes before a newer ticket.
-    const best = this.convs.find((c) => !ended(c) && c.kind !== 'ticket') ?? this.convs[0];
+    const best = this.#conversations.chat ?? this.convs[0];
     if (!best) return;
     const opens = ended(best) ? firstHello && !this.convs[1] : !before.some((c) => c.conv === best.conv);
     if (!opens) return;

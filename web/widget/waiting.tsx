@@ -19,11 +19,15 @@ export function waitsForAgent({ conv, inbox, outbox, place, ticket }: Session): 
   return !inbox?.bot || ticket || place !== null || (conv?.seq ?? 0) > FIRST_EVENTS;
 }
 
-/** Whether the waiting ticket on screen can become a chat. */
-export function offersChat(session: Session): boolean {
+/**
+ * Returns how the customer of the ticket on screen can chat: a waiting ticket becomes the chat, and otherwise the chat
+ * begins beside the ticket (F33). It is undefined while nobody answers, and if the customer has a chat.
+ */
+export function chatOffer(session: Session): 'instead' | 'beside' | undefined {
   const { conv, ticket, places } = session;
   const state = session.availabilityFor()?.state ?? 'message';
-  return conv !== null && ticket && state !== 'message' && !places.noChat.has(conv.conv);
+  if (!conv || !ticket || state === 'message' || !session.mayBegin) return undefined;
+  return conv.status === 'new' && !places.noChat.has(conv.conv) ? 'instead' : 'beside';
 }
 
 /**

@@ -5,4 +5,5 @@ export const words = {
   cancel: 'إلغاء',
   emailOfAccount: 'هذا العنوان مأخوذ من حسابك في هذا الموقع. غيّره هناك.',
   emailRefused: 'رفض خادم البريد العنوان {email}.',
+  startChat: 'بدء محادثة',
 };

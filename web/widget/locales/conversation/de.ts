@@ -6,4 +6,5 @@ export const words = {
   cancel: 'Abbrechen',
   emailOfAccount: 'Diese Adresse stammt aus Ihrem Konto auf dieser Website. Ändern Sie sie dort.',
   emailRefused: 'Der Mailserver hat {email} abgelehnt.',
+  startChat: 'Einen Chat beginnen',
 };

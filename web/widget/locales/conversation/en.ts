@@ -5,4 +5,5 @@ export const words = {
   cancel: 'Cancel',
   emailOfAccount: 'This address comes from your account on this site. Change it there.',
   emailRefused: 'The mail server has refused {email}.',
+  startChat: 'Start a chat',
 };

@@ -5,4 +5,5 @@ export const words = {
   cancel: 'Cancelar',
   emailOfAccount: 'Esta dirección procede de su cuenta en este sitio. Cámbiela allí.',
   emailRefused: 'El servidor de correo ha rechazado {email}.',
+  startChat: 'Iniciar un chat',
 };

@@ -6,4 +6,5 @@ export const words = {
   cancel: 'Annuler',
   emailOfAccount: 'Cette adresse provient de votre compte sur ce site. Modifiez-la dans ce compte.',
   emailRefused: 'Le serveur de messagerie a refusé {email}.',
+  startChat: 'Démarrer un chat',
 };

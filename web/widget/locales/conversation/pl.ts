@@ -6,4 +6,5 @@ export const words = {
   cancel: 'Anuluj',
   emailOfAccount: 'Ten adres pochodzi z Twojego konta w tej witrynie. Zmień go tam.',
   emailRefused: 'Serwer poczty odrzucił adres {email}.',
+  startChat: 'Rozpocznij czat',
 };
