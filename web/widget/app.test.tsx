@@ -295,3 +295,16 @@ test('a ticket that an agent has shows its number and where the answer goes, and
   await drawn();
   expect(button('Start a chat'), 'a second chat').toBeUndefined();
 });
+
+test('each error of the form goes when it is corrected', async () => {
+  const { press, type } = await hosted({});
+  const errors = () => [...document.querySelectorAll('.err')].map((e) => e.id);
+  await press('Start the chat');
+  expect(errors()).toEqual(['f-name-e', 'f-email-e', 'f-text--e']);
+  await type('[name=name]', 'Anna');
+  await type('[name=email]', 'anna');
+  expect(errors()).toEqual(['f-email-e', 'f-text--e']);
+  await type('[name=email]', 'anna@posteo.example');
+  await type('[name=text]', 'Hello');
+  expect(errors()).toEqual([]);
+});

@@ -93,6 +93,8 @@ export function refusalOf(error: unknown): { code: string; words: string } {
   return { code, words: code === SIGNED_EMAIL ? conversationText('emailOfAccount') : errorText(code, message) };
 }
 
+const faultOf = (email: string) => (email ? emailFault(email) : t('emailMissing'));
+
 interface Props {
   session: Session;
   class: string;
@@ -115,7 +117,7 @@ export function EmailForm({ session, class: name, button, give, asks = true, chi
     event.preventDefault();
     const field = (event.currentTarget as HTMLFormElement).querySelector('input');
     const email = asks ? typed.trim() : '';
-    const found = !asks ? '' : email ? emailFault(email) : t('emailMissing');
+    const found = asks ? faultOf(email) : '';
     setFault(found);
     if (found) return field?.focus();
     setBusy(true);
@@ -143,6 +145,7 @@ export function EmailForm({ session, class: name, button, give, asks = true, chi
           {...(fault && { 'aria-invalid': true, 'aria-describedby': 'email-fault' })}
           onInput={(e) => {
             setTyped(e.currentTarget.value);
+            if (fault) setFault(faultOf(e.currentTarget.value.trim()));
             session.drafts.set('email', e.currentTarget.value);
           }}
         />

@@ -126,6 +126,23 @@ export function Form({ session }: { session: Session }) {
     if (key === TEXT) session.drafts.edit('new', String(value));
     else session.form.values = Object.assign(now, { [key]: value });
     setTyped(now);
+    if (!faults[key]) return;
+    const still: Faults = { ...faults, [FORM]: undefined, [key]: check(key, value) };
+    setFaults(Object.values(still).some(Boolean) ? { ...still, [FORM]: faults[FORM] } : {});
+  }
+
+  /** Returns what is wrong with the value of one part of the form. */
+  function check(key: string, value: string | boolean = ''): string | undefined {
+    const text = String(value);
+    const { limits } = session;
+    if (key === TEXT && blank(text)) return t('textMissing');
+    if (key === TEXT) return [...text].length > limits.text ? t('textLong', { n: number(limits.text) }) : undefined;
+    if (key === TOPIC) return topics.includes(text) ? undefined : t('topicMissing');
+    if (key === CONSENT) return value === inbox?.consent ? undefined : t('consentMissing');
+    return read(
+      fields.find((f) => f.key === key)!,
+      value,
+    ).fault;
   }
 
   function submit(event?: Event): void {
@@ -147,10 +164,8 @@ export function Form({ session }: { session: Session }) {
       if (value !== undefined && field.type) answers[field.key] = value;
     }
     text += textOf(TEXT);
-    if (blank(textOf(TEXT))) found[TEXT] = t('textMissing');
-    else if ([...text].length > session.limits.text) found[TEXT] = t('textLong', { n: number(session.limits.text) });
-    if (topics.length > 0 && !topics.includes(textOf(TOPIC))) found[TOPIC] = t('topicMissing');
-    if (inbox?.consent && typed[CONSENT] !== inbox.consent) found[CONSENT] = t('consentMissing');
+    found[TEXT] = check(TEXT, textOf(TEXT)) ?? check(TEXT, text);
+    for (const key of [TOPIC, CONSENT]) if (keys.includes(key)) found[key] = check(key, typed[key]);
     setFaults(found);
     const first = keys.find((key) => found[key]);
     if (first) return document.getElementById(idOf(first))?.focus();

@@ -114,7 +114,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
               name="score"
               value={value}
               checked={score === value}
-              onChange={() => (setScore(value), session.drafts.set(chosen, value))}
+              onChange={() => (setScore(value), setFault(''), session.drafts.set(chosen, value))}
             />
             <Icon of={face} />
             {t(value)}
