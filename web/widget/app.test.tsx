@@ -308,3 +308,19 @@ test('each error of the form goes when it is corrected', async () => {
   await type('[name=text]', 'Hello');
   expect(errors()).toEqual([]);
 });
+
+test.each([
+  ['End the chat', 'Keep it'],
+  ['Leave a message', 'Keep waiting'],
+])('Escape closes the question of "%s", and the next one the chat', async (opener, answer) => {
+  const { session, drawn, press, button } = await hosted({}, [{ status: 'new' }]);
+  const close = vi.spyOn(session.host, 'close');
+  if (!button(opener)) document.querySelector<HTMLElement>('[aria-haspopup=menu]')!.click();
+  await drawn();
+  expect(await press(opener)).toContain(answer);
+  for (const closed of [0, 1]) {
+    document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
+    expect(await drawn()).not.toContain(answer);
+    expect(close).toHaveBeenCalledTimes(closed);
+  }
+});

@@ -7,6 +7,7 @@ import { emailFault } from './format';
 import { Avatar, Icon } from './icon';
 import type { Session } from './session';
 import { t, errorText } from './i18n';
+import { useEscape } from './useEscape';
 
 const SIGNED_EMAIL = 'signed_email';
 
@@ -69,6 +70,7 @@ export function ChangeEmail({ session }: { session: Session }) {
     session.drafts.set('email', '');
     setOpen(false);
   }
+  useEscape(open === true, close);
   const give = (email: string) => giveEmail(session, email).then(close);
   return (
     <div ref={box} class="change">

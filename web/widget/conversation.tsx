@@ -15,6 +15,7 @@ import { Menu } from './menu';
 import { ContinueButton, mergeOf } from './merged';
 import type { Session } from './session';
 import { Strip } from './strip';
+import { useEscape } from './useEscape';
 import { waitStatus } from './wait';
 import { waitsForAgent } from './waiting';
 
@@ -76,6 +77,8 @@ export function ConversationView({ session, back }: { session: Session; back?: (
       below.current?.querySelector<HTMLElement>(asks ? '.wb' : '.tx textarea')?.focus();
   });
   useEffect(() => restoreFocus(), [ending, asks]);
+  useEscape(ending !== '', () => setEnding(''));
+  useEscape(mailing, closeMailing);
 
   function focusLog(): void {
     below.current?.querySelector<HTMLElement>('.wb')?.focus();

@@ -20,6 +20,7 @@ import { useCalm, useClock } from './hooks';
 import { type Line, type Note, type Progress, lines, unanswered } from './lines';
 import type { Session } from './session';
 import { authorName, count as counted, t } from './i18n';
+import { useEscape } from './useEscape';
 import { useStream } from './useStream';
 import { waitStatus } from './wait';
 import { chatOffer, Waiting, waitsForAgent } from './waiting';
@@ -73,6 +74,7 @@ export function Log({ session }: { session: Session }) {
   useClock(5_000, since !== undefined);
   const silent = since !== undefined && session.connection.now() - since >= PATIENCE_MS;
   const calm = useCalm(instead);
+  useEscape(instead && !session.ticket, () => setInstead(false));
   // An agent has accepted, or another conversation is shown: whoever waits again is not asked in the middle of a word.
   useEffect(() => setInstead(false), [waiting, conv?.conv]);
   const messages = shown.filter((s): s is Line => s.kind === 'line' && !s.streamed);
