@@ -76,6 +76,8 @@ type PublicResolved struct {
 	Program *Named `json:"program,omitempty" public:"true" doc:"the API key, if a program resolved it; the public name of the inbox or the centre without an id, if a rule did"`
 
 	Unmerged bool `json:"unmerged,omitempty" public:"true" doc:"a merge was undone, so an earlier resolution holds again"`
+
+	AgentID string `json:"agent_id,omitempty" class:"plain" public:"true" doc:"who resolved it, if an agent did"`
 }
 
 // PublicReopened reports that the conversation continues.

@@ -58,6 +58,9 @@ func publicResolved(s *Scope, e *event.Event, b *conv.Resolved) protocol.PublicR
 	if e.By.IsRule() {
 		body.Program = &protocol.Named{Name: s.publicName()}
 	}
+	if e.By.Kind == event.Actor_AGENT {
+		body.AgentID = id.Format(id.Agent, e.By.ID)
+	}
 	return body
 }
 

@@ -83,7 +83,7 @@ test('what happened is told in words; what changes nothing is not', () => {
       event(1, 'started', { greeting: 'Hello' }),
       event(2, 'assigned', { agent: MARTA, how: 'accepted' }),
       event(3, 'other', {}),
-      event(4, 'resolved', { by: 'agent' }),
+      event(4, 'resolved', { by: 'agent', agent_id: MARTA.id }),
       event(5, 'reopened', { by_customer: true }),
       event(6, 'closed', { reason: 'max_wait' }),
     ],
@@ -97,10 +97,18 @@ test('what happened is told in words; what changes nothing is not', () => {
   ]);
 });
 
+test('the agent is not named if somebody else has resolved the conversation', () => {
+  const events = [
+    event(1, 'assigned', { agent: MARTA, how: 'accepted' }),
+    event(2, 'resolved', { by: 'agent', agent_id: 'agt_administrator' }),
+  ];
+  expect(lines({ ...given, events }).at(-1)).toMatchObject({ text: 'This was marked as solved' });
+});
+
 test('who is assigned after the end is not announced: nobody talks to the customer', () => {
   const events = [
     event(1, 'assigned', { agent: MARTA, how: 'accepted' }),
-    event(2, 'resolved', { by: 'agent' }),
+    event(2, 'resolved', { by: 'agent', agent_id: MARTA.id }),
     event(3, 'assigned', { agent: ME, how: 'by_hand' }),
   ];
   const notes = lines({ ...given, events })

@@ -1,5 +1,6 @@
 import type { ArticleCard, Choice, Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
 import type { Streamed } from '../client/streamed';
+import { conversationText } from './conversationTexts';
 import { daysBetween, format } from './format';
 import { t, errorText } from './i18n';
 import { mergedText } from './mergedTexts';
@@ -285,7 +286,11 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
     case 'resolved':
       if (body.unmerged) return [];
       if (body.by === 'timer') return [t('hasEnded')];
-      return [body.by === 'customer' ? t('youEnded') : t('markedSolved', body.program ?? { name })];
+      if (body.by === 'customer') return [t('youEnded')];
+      if (body.program) return [t('markedSolved', body.program)];
+      // A colleague or an administrator can resolve it too, and the customer has not met them.
+      if (agent && (body.by === 'bot' || body.agent_id === agent.id)) return [t('markedSolved', { name })];
+      return [conversationText('solved')];
     case 'closed':
       if (body.reason === 'merged') return [mergedText(body.by_email ? 'byEmail' : 'elsewhere')];
       return [t(CLOSED[body.reason] ?? 'closed')];

@@ -9706,6 +9706,8 @@ export interface components {
         HookConversationResolvedData: {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
+            /** @description who resolved it, if an agent did */
+            agent_id?: string;
             /**
              * @description timer: the customer has not answered the bot
              * @enum {string}
@@ -10363,6 +10365,8 @@ export interface components {
         };
         Inbox: {
             anonymous: boolean;
+            /** @description no conversation starts; those that are not closed continue */
+            archived?: boolean;
             /** @description suggest is asked before the first message is sent */
             articles?: boolean;
             /** @description answers new conversations first */
@@ -10396,7 +10400,7 @@ export interface components {
             notice?: string;
             peek: boolean;
             rating: boolean;
-            /** @description the page around the chat may store the secret of an anonymous visitor */
+            /** @description the page around the chat may store the secret of an anonymous visitor, and what a visitor has not sent yet */
             remember_on_site?: boolean;
             /** @description the fields of the form for a ticket, in their order */
             ticket_form?: components["schemas"]["FormField"][];
@@ -12139,6 +12143,8 @@ export interface components {
             seq: number;
         };
         PublicResolved: {
+            /** @description who resolved it, if an agent did */
+            agent_id?: string;
             /**
              * @description timer: the customer has not answered the bot
              * @enum {string}

@@ -6,4 +6,5 @@ export const words = {
   emailOfAccount: 'هذا العنوان مأخوذ من حسابك في هذا الموقع. غيّره هناك.',
   emailRefused: 'رفض خادم البريد العنوان {email}.',
   startChat: 'بدء محادثة',
+  solved: 'وُضعت علامة الحل',
 };

@@ -7,4 +7,5 @@ export const words = {
   emailOfAccount: 'Diese Adresse stammt aus Ihrem Konto auf dieser Website. Ändern Sie sie dort.',
   emailRefused: 'Der Mailserver hat {email} abgelehnt.',
   startChat: 'Einen Chat beginnen',
+  solved: 'Das wurde als gelöst markiert',
 };

@@ -6,4 +6,5 @@ export const words = {
   emailOfAccount: 'This address comes from your account on this site. Change it there.',
   emailRefused: 'The mail server has refused {email}.',
   startChat: 'Start a chat',
+  solved: 'This was marked as solved',
 };

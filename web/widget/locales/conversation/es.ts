@@ -6,4 +6,5 @@ export const words = {
   emailOfAccount: 'Esta dirección procede de su cuenta en este sitio. Cámbiela allí.',
   emailRefused: 'El servidor de correo ha rechazado {email}.',
   startChat: 'Iniciar un chat',
+  solved: 'Se marcó como resuelto',
 };

@@ -7,4 +7,5 @@ export const words = {
   emailOfAccount: 'Cette adresse provient de votre compte sur ce site. Modifiez-la dans ce compte.',
   emailRefused: 'Le serveur de messagerie a refusé {email}.',
   startChat: 'Démarrer un chat',
+  solved: 'Ceci a été marqué comme résolu',
 };

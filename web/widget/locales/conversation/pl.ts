@@ -7,4 +7,5 @@ export const words = {
   emailOfAccount: 'Ten adres pochodzi z Twojego konta w tej witrynie. Zmień go tam.',
   emailRefused: 'Serwer poczty odrzucił adres {email}.',
   startChat: 'Rozpocznij czat',
+  solved: 'Sprawa została oznaczona jako rozwiązana',
 };
