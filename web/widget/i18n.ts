@@ -42,6 +42,17 @@ export function t(key: Said, values?: Values): string {
   return fill(i18n.words[key] as string, i18n.locale, values);
 }
 
+/**
+ * Returns the function that is `t` for texts that are loaded with a part of the chat. catalogues has all of its
+ * languages by the paths of their files, because together they are too small for a request of their own.
+ */
+export function textsOfPart<Words extends Record<string, string>>(catalogues: Record<string, Words>) {
+  return (key: keyof Words, values?: Values): string => {
+    const path = Object.keys(catalogues).find((name) => name.endsWith(`/${i18n.locale}.ts`))!;
+    return fill(catalogues[path]![key]!, i18n.locale, values);
+  };
+}
+
 /** Returns the form of a text for a number; {n} is the formatted number. */
 export function count(key: Counted, n: number, values?: Values): string {
   const forms = i18n.words[key] as Plural;

@@ -5,6 +5,7 @@ import { down, mail as envelope, meh, reply, sad, smile } from '../kit/conversat
 import { check, oct } from '../kit/icons';
 import { useCalm } from './hooks';
 import { Icon } from './icon';
+import { ratingText } from './ratingTexts';
 import type { Session } from './session';
 import { autoDir, t, errorText } from './i18n';
 
@@ -55,7 +56,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
   async function submit(event: Event): Promise<void> {
     event.preventDefault();
     if (state === 'sending') return;
-    if (!score) return setFault(t('chooseFirst'));
+    if (!score) return setFault(ratingText('chooseFirst'));
     setFault('');
     setState('sending');
     try {
@@ -93,11 +94,11 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
     return (
       <div ref={box} class="pad thanks" style={calm}>
         <p role="status" tabIndex={-1}>
-          <Icon of={check} /> {t('thanks', { score: t(score) })}
+          <Icon of={check} /> {ratingText('thanks', { score: t(score) })}
         </p>
-        <p class="meta">{t('changeable')}</p>
+        <p class="meta">{ratingText('changeable')}</p>
         <button class="btn ghost" type="button" onClick={() => setState('asking')}>
-          {t('changeIt')}
+          {ratingText('changeIt')}
         </button>
         {after}
       </div>
@@ -105,7 +106,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
   }
   return (
     <form ref={box} class="pad" style={calm} onSubmit={(e) => void submit(e)}>
-      <h2 id="rq">{name ? t('howWasWith', { name }) : t('howWas')}</h2>
+      <h2 id="rq">{name ? ratingText('howWasWith', { name }) : ratingText('howWas')}</h2>
       <div class="faces" role="radiogroup" aria-labelledby="rq">
         {FACES.map(([value, face]) => (
           <label key={value} class={`${value} ${score === value ? 'on' : ''}`}>
@@ -123,7 +124,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
       </div>
       <div>
         <label class="lbl" for="c">
-          {t('anythingToAdd')}
+          {ratingText('anythingToAdd')}
         </label>
         <textarea
           class="in"
@@ -141,7 +142,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
         </p>
       )}
       <button class="btn pri" type="submit" aria-disabled={state === 'sending'}>
-        {t('sendRating')}
+        {ratingText('sendRating')}
       </button>
       {after}
     </form>
