@@ -1,3 +1,6 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { keepUnfolded } from './folds.mjs';
 import { PATIENCE_MS } from './listen.mjs';
@@ -41,12 +44,29 @@ const FRUGAL = [
   '--js-flags=--max-lazy --max-optimized-bytecode-size=0 --no-maglev',
 ];
 
-const start = () =>
-  chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-    args: process.env.FRUGAL_BROWSER ? [...args, ...FRUGAL] : args,
-    headless: true,
-  });
+const launchOptions = () => ({
+  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+  args: process.env.FRUGAL_BROWSER ? [...args, ...FRUGAL] : args,
+  headless: true,
+});
+
+const start = () => chromium.launch(launchOptions());
+
+/**
+ * Stands for a browser that blocks third-party cookies, as a private window does, and so gives the frames of other
+ * sites no storage. That is a setting of the profile, so each context is a Chromium of its own, which ends with it.
+ */
+export const privateBrowser = {
+  async newContext(options) {
+    const profile = mkdtempSync(join(tmpdir(), 'parley-profile-'));
+    mkdirSync(join(profile, 'Default'));
+    writeFileSync(join(profile, 'Default', 'Preferences'), JSON.stringify({ profile: { cookie_controls_mode: 1 } }));
+    const context = await chromium.launchPersistentContext(profile, { ...launchOptions(), ...options });
+    const close = context.close.bind(context);
+    context.close = () => close().finally(() => rmSync(profile, { recursive: true, force: true, maxRetries: 3 }));
+    return context;
+  },
+};
 
 let shared;
 
