@@ -33,12 +33,12 @@ export function Ask({ session }: { session: Session }) {
           <bdi>{from}</bdi>
         </span>
         <span />
-        <div class="b">{t('askEmail')}</div>
+        <div class="b">{conversationText('askEmail')}</div>
       </div>
       <div class="wm c">
         <Avatar id="" name={from} size={28} />
         {email ? (
-          <div class="b">{t('emailKept', { email })}</div>
+          <div class="b">{conversationText('emailKept', { email })}</div>
         ) : (
           <EmailForm
             session={session}

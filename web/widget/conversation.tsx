@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { save } from '../kit/save';
 import { AskPerson } from './askperson';
 import { Composer } from './composer';
+import { conversationText } from './conversationTexts';
 import { when } from './format';
 import { Head } from './head';
 import { useCalm, useEffectEvent } from './hooks';
@@ -187,7 +188,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
       <Strip session={session} />
       {delayed && (
         <div class="strip info" role="status">
-          {t('delayed')}
+          {conversationText('delayed')}
         </div>
       )}
       {ending && (
@@ -196,9 +197,9 @@ export function ConversationView({ session, back }: { session: Session; back?: (
             {ending === 'failed'
               ? t('notEnded')
               : session.ticket
-                ? t('endTicket')
+                ? conversationText('endTicket')
                 : session.place?.shown
-                  ? t('endWaiting')
+                  ? conversationText('endWaiting')
                   : t('endThis')}
           </span>
           <button type="button" disabled={ending === 'going'} onClick={() => void end()}>

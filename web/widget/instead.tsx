@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { EmailForm, refusalOf } from './ask';
 import { answerWords } from './availability';
+import { conversationText } from './conversationTexts';
 import { leaveMessage } from './leave';
 import type { Session } from './session';
 import { t } from './i18n';
@@ -29,7 +30,7 @@ export function Instead({ session, stay }: { session: Session; stay: () => void 
   return (
     <div ref={box} tabIndex={-1}>
       <p class="lose">
-        {session.place?.shown ? t('losesPlace') : ''} {waitStatus(session).more !== answer && answer}
+        {session.place?.shown ? conversationText('losesPlace') : ''} {waitStatus(session).more !== answer && answer}
       </p>
       <EmailForm session={session} class="ask" button={t('leaveMessage')} give={give} asks={lacks}>
         <button type="button" class="btn" onClick={stay}>

@@ -174,7 +174,7 @@ export function Log({ session }: { session: Session }) {
         {silent && !typing && (
           <p class="sys" role="status">
             {session.remembered
-              ? t('patience', { ...conv!.agent! })
+              ? conversationText('patience', { ...conv!.agent! })
               : conversationText('patienceHere', { ...conv!.agent! })}
           </p>
         )}

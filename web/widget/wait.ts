@@ -1,5 +1,6 @@
 import type { Event } from '@parley/client';
 import { answerWords, opening, type TopicAvailability } from './availability';
+import { conversationText } from './conversationTexts';
 import { when } from './format';
 import { t } from './i18n';
 import type { Place } from './queuePlaces';
@@ -33,7 +34,7 @@ export function waitWords(place: Place | null, agent?: string, remembered = true
   if (until && agent)
     return {
       title: t('agentAway', { name: agent }),
-      more: t('colleagueSoon', { name: agent, time: when(until, until) }),
+      more: conversationText('colleagueSoon', { name: agent, time: when(until, until) }),
     };
   if (place?.closed || place?.say) {
     const more = [place.say, place.closed && opening({ opens_at: place.opensAt }), place.closed && answer]

@@ -1,6 +1,7 @@
 import { NEW } from '@parley/client';
 import type { ComponentChildren } from 'preact';
 import { estimate } from './amounts';
+import { conversationText } from './conversationTexts';
 import { inLine } from './format';
 import { number, t } from './i18n';
 import type { Place } from './queuePlaces';
@@ -76,10 +77,10 @@ export function Waiting({
       </div>
       {(range || place?.overtaken) && (
         <p class="est">
-          {range} {place?.overtaken && t('overtaken')}
+          {range} {place?.overtaken && conversationText('overtaken')}
         </p>
       )}
-      <p class="meta">{t('keepsPlace')}</p>
+      <p class="meta">{conversationText('keepsPlace')}</p>
       {children}
     </section>
   );

@@ -7,4 +7,15 @@ export const words = {
   emailRefused: 'The mail server has refused {email}.',
   startChat: 'Start a chat',
   solved: 'This was marked as solved',
+  patience:
+    '{name} has your message. An answer can take a few minutes. You’ll find it here, even if you come back later.',
+  keepsPlace: 'Read on if you like. Your place is kept while this page is open.',
+  overtaken: 'Somebody who was here before goes first; you do not lose your turn.',
+  delayed: 'It is very busy. Your message is kept and will be sent automatically.',
+  askEmail: 'What is your e-mail address? Then we can write to you if you leave this page.',
+  emailKept: 'Thank you. We can reach you at {email}.',
+  endTicket: 'Take your message back? You will get no answer.',
+  endWaiting: 'End? You lose your place in line',
+  colleagueSoon: 'If {name} is not back by {time}, we look for a colleague.',
+  losesPlace: 'You then lose your place in line.',
 };

@@ -7,4 +7,15 @@ export const words = {
   emailRefused: 'El servidor de correo ha rechazado {email}.',
   startChat: 'Iniciar un chat',
   solved: 'Se marcó como resuelto',
+  patience:
+    '{name} tiene su mensaje. La respuesta puede tardar unos minutos. La encontrará aquí, también si vuelve más tarde.',
+  keepsPlace: 'Siga leyendo si quiere. Su puesto se conserva mientras esta página esté abierta.',
+  overtaken: 'Pasa antes alguien que ya estuvo aquí; usted no pierde su turno.',
+  delayed: 'Hay mucha demanda. Su mensaje se conserva y se enviará automáticamente.',
+  askEmail: '¿Cuál es tu correo electrónico? Así podremos escribirte si sales de esta página.',
+  emailKept: 'Gracias. Podemos escribirte a {email}.',
+  endTicket: '¿Retirar su mensaje? No recibirá respuesta.',
+  endWaiting: '¿Terminar? Pierde su puesto en la cola',
+  colleagueSoon: 'Si {name} no ha vuelto a las {time}, buscaremos a otra persona del equipo.',
+  losesPlace: 'Entonces pierde su puesto en la cola.',
 };
