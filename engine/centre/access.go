@@ -37,14 +37,18 @@ func (c *Config) Sees(agent, queue id.ID) bool {
 	return c.SeesAll(a)
 }
 
+// SeesEveryQueue reports whether a person or a program sees all queues, also those that are created later.
+func (c *Config) SeesEveryQueue(agent id.ID) bool {
+	return c.Sees(agent, id.ID{}) // nobody is a member of the zero id
+}
+
 // UnseenQueues returns the queues that nobody serves and no person sees, in no order.
 func (c *Config) UnseenQueues() (unseen []id.ID) {
-	seesAll := func(agent id.ID) bool { return c.Sees(agent, id.ID{}) } // nobody serves the zero id
-	if slices.ContainsFunc(c.Supervisors(), seesAll) {
+	if slices.ContainsFunc(c.Supervisors(), c.SeesEveryQueue) {
 		return nil // the usual case, in which the other agents need not be read
 	}
 	for agent := range c.Agents {
-		if seesAll(agent) {
+		if c.SeesEveryQueue(agent) {
 			return nil
 		}
 	}

@@ -88,7 +88,7 @@ func (d *draft) mayAssign(who *centre.Agent) error {
 		return nil
 	case !owner.IsZero():
 		return ErrNotOwner.With(&conv.Reply{Agent: owner.Bytes()})
-	case !d.serves(d.in.By.ID):
+	case !d.senderServes():
 		return ErrNotMember
 	case d.status == conv.Status_RESOLVED && !d.lastAgent.IsZero() && d.lastAgent != d.in.By.ID:
 		return ErrNotOwner.With(&conv.Reply{Agent: d.lastAgent.Bytes()})
@@ -124,7 +124,7 @@ func (d *draft) reopen(who *centre.Agent) error {
 			d.comeBack(&conv.Reopened{})
 		}
 		return nil
-	case !d.serves(me) && !d.assignsToAnybody(who):
+	case !d.senderServes() && !d.assignsToAnybody(who):
 		return ErrNotMember
 	case !d.env.Config.MayReply(me):
 		return ErrCannotReply
@@ -162,7 +162,7 @@ func (d *draft) unassign(who *centre.Agent) error {
 	switch {
 	case d.ended():
 		return ErrEnded
-	case owner.IsZero() && !d.serves(d.in.By.ID) && !d.leads(who):
+	case owner.IsZero() && !d.senderServes() && !d.leads(who):
 		return ErrNotMember
 	case d.status == conv.Status_NEW:
 		return nil // it is in the queue, or is being added to it

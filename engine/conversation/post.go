@@ -193,5 +193,5 @@ func (d *draft) mayNote(who *centre.Agent) bool {
 // mayHandle reports whether an agent may label a conversation, set its attributes and priority, and transfer it while it waits.
 func (d *draft) mayHandle(who *centre.Agent) bool {
 	me := d.in.By.ID
-	return d.leads(who) || d.serves(me) || d.assignee() == me || d.takesPart(me)
+	return d.leads(who) || d.senderServes() || d.assignee() == me || d.takesPart(me)
 }

@@ -19,7 +19,7 @@ func TestSameReadersCoversSeenBy(t *testing.T) {
 	config.Queues[sales] = &centre.Queue{Id: sales.Bytes()}
 	config.Inboxes[inbox].Topics = []*centre.Topic{{Name: "buy", Queue: sales.Bytes()}}
 	config.Settings = &centre.Settings{}
-	seller, outsider, lead := name("seller"), name("outsider"), name("lead")
+	outsider, lead := name("outsider"), name("lead")
 	config.Agents[seller] = &centre.Agent{Id: seller.Bytes(), Role: centre.Role_AGENT, Queues: []*centre.Member{{Queue: sales.Bytes()}}}
 	config.Agents[outsider] = &centre.Agent{Id: outsider.Bytes(), Role: centre.Role_AGENT}
 	config.Agents[lead] = &centre.Agent{Id: lead.Bytes(), Role: centre.Role_SUPERVISOR}

@@ -117,10 +117,9 @@ func (d *draft) notify(a *act.Action) error {
 // supervisors returns the supervisors who are members of the queue, or if there are none, those who see it.
 func (d *draft) supervisors() []id.ID {
 	config := d.env.Config
-	all := slices.Concat(config.SupervisorsIn(d.queue), config.SupervisorsIn(d.home()))
+	all := slices.Clone(config.SupervisorsIn(d.queue))
 	if len(all) > 0 {
 		slices.SortFunc(all, compareIDs)
-		all = slices.Compact(all)
 		return all[:min(len(all), maxNotified)]
 	}
 	for _, a := range config.Supervisors() {

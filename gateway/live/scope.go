@@ -26,7 +26,7 @@ func scopeOf(viewer id.ID, c *centre.Config) scope {
 		return cmp.Or(cmp.Compare(a.kind, b.kind), bytes.Compare(a.id[:], b.id[:]))
 	})
 	topics = slices.Compact(topics)
-	encoded := strconv.AppendBool(nil, c.Sees(viewer, id.ID{})) // stands for the queues that do not exist
+	encoded := strconv.AppendBool(nil, c.SeesEveryQueue(viewer))
 	for _, t := range topics {
 		encoded = append(append(encoded, byte(t.kind)), t.id[:]...)
 	}

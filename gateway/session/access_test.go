@@ -66,29 +66,31 @@ func TestPermissionsChangeWhileAConversationIsOpened(t *testing.T) {
 	})
 }
 
-// The members of a fallback see a queue without members. That ends with a change of somebody else's account.
-func TestPermissionsEndWithTheChangeOfAnotherAgent(t *testing.T) {
+// A supervisor sees the conversations of their team's members. That ends with a change of the team.
+func TestPermissionsEndWithTheChangeOfATeam(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		defer r.close()
 		anna, _ := r.customer(1)
 		ok, _ := anna.start("Hello")
-		must[protocol.Empty](anna, "end", protocol.OfConv{Conv: ok.Conv}) // so that it stays in its queue
-		fallback := &centre.Queue{Id: id.ID{1: 2, 15: 2}.Bytes(), Name: "Fallback", Pool: gatewaytest.Pool.Bytes()}
-		support := &centre.Queue{Id: gatewaytest.Queue.Bytes(), Name: "Support", Pool: fallback.Pool, Fallback: fallback.Id}
-		for _, q := range []*centre.Queue{fallback, support} {
-			put := &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: q}}
-			r.backend.Do(event.System, id.Ref{Kind: id.Org}, put)
+		ana, _ := r.agent(gatewaytest.Ana)
+		must[protocol.Empty](ana, "pick", protocol.OfConv{Conv: ok.Conv})
+		putTeam := func(member id.ID) {
+			team := &centre.Team{
+				Id: id.ID{1: 2, 15: 2}.Bytes(), Name: "Day",
+				Members: [][]byte{member.Bytes()}, Supervisors: [][]byte{gatewaytest.Sofia.Bytes()},
+			}
+			r.backend.Do(event.System, id.Ref{Kind: id.Org}, &cfg.Command{Body: &cfg.Command_PutTeam{PutTeam: team}})
 		}
-		for _, a := range gatewaytest.People() {
-			a.Queues, a.Access = []*centre.Member{{Queue: fallback.Id}}, "own_queues"
-			r.backend.Put(a)
-		}
+		putTeam(gatewaytest.Ana)
+		supervisor := gatewaytest.People()[2]
+		supervisor.Queues, supervisor.Access = nil, "own_queues"
+		r.backend.Put(supervisor)
 		sofia, _ := r.agent(gatewaytest.Sofia)
 		must[protocol.RowOK](sofia, "open", protocol.OfConv{Conv: ok.Conv})
 		time.Sleep(2 * time.Second)
 		changed := time.Now()
-		r.backend.Put(gatewaytest.People()[0])
+		putTeam(gatewaytest.Bo)
 		sofia.until(func(f got) bool { return f.Ev == "hidden" && f.Conv == ok.Conv })
 		if took := time.Since(changed); took > 100*time.Millisecond {
 			t.Errorf("hidden after %v", took)

@@ -55,7 +55,7 @@ func compareConfigs(old, now *centre.Config, diff centre.Changes) *configChange 
 	secretKey := old.SecretKeys.GetVersion() != now.SecretKeys.GetVersion() || old.SecretKeys.GetOverlapUntil() != now.SecretKeys.GetOverlapUntil()
 	passwords := old.SignIn.GetRequired() != now.SignIn.GetRequired() || !bytes.Equal(old.SignIn.GetEmergencyAdministrator(), now.SignIn.GetEmergencyAdministrator())
 	x := &configChange{old: old, now: now,
-		access: keys || diff.Settings || diff.Roles || diff.Serving || len(diff.Teams)+len(diff.Inboxes) > 0,
+		access: keys || diff.Settings || diff.Roles || len(diff.Teams) > 0,
 		me: keys || secretKey || passwords || diff.Settings || diff.Rules || diff.Integrations || slices.ContainsFunc(diff.Queues, func(q id.ID) bool {
 			return old.Queue(q).MissesAllowed() != now.Queue(q).MissesAllowed()
 		}),
@@ -67,7 +67,7 @@ func compareConfigs(old, now *centre.Config, diff centre.Changes) *configChange 
 			continue
 		}
 		x.me = x.me || before.Name != a.GetName()
-		// Who reads a conversation depends on the queues of its last agent, and on the access of the person who has merged its contact.
+		// Who reads a conversation also depends on the access of the person who has merged its contact.
 		x.access = x.access || before.Deactivated != a.GetDeactivated() || !slices.EqualFunc(before.Queues, a.GetQueues(), sameQueue) ||
 			before.Role != a.GetRole() || old.SeesAll(before) != now.SeesAll(a)
 	}

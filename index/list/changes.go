@@ -136,9 +136,9 @@ func (s *shard) recordConversation(t *tracked, before *entry) {
 	if s.mu.partial && before.id.IsZero() && t.entry.ended() {
 		return // the history would flood the log; the end of the rebuild stands for it
 	}
-	c := s.index.changeOf(&t.entry, t.topic, lostText || before.deleted != t.entry.deleted)
+	c := s.index.changeOf(&t.entry, lostText || before.deleted != t.entry.deleted)
 	if c.Minor = !c.Removal && sameTopics(before, &t.entry); !c.Minor && !before.id.IsZero() {
-		left := s.index.changeOf(before, t.topic, c.Removal)
+		left := s.index.changeOf(before, c.Removal)
 		left.Seq = c.Seq
 		l.add(s.number, left)
 	}
@@ -149,20 +149,13 @@ func (s *shard) recordConversation(t *tracked, before *entry) {
 func sameTopics(a, b *entry) bool {
 	return a.status == b.status && a.owner == b.owner && a.queue == b.queue && a.inbox == b.inbox && a.contact == b.contact && a.ticket == b.ticket &&
 		a.returnsTo == b.returnsTo && a.deleted == b.deleted && a.unsent == b.unsent && a.score == b.score && slices.Equal(a.present, b.present) &&
-		a.topic == b.topic && slices.Equal(a.agents, b.agents)
+		slices.Equal(a.agents, b.agents)
 }
 
-func (x *Index) changeOf(e *entry, topic string, removal bool) *listing.Change {
-	queues := []id.ID{x.ids.id(e.queue)}
-	if x.opts.Config != nil { // see conversation.SeenBy
-		config := x.opts.Config()
-		serving := config.Serving(queues[0])
-		if queues = append(queues, serving); serving.IsZero() || e.ended() {
-			queues = append(queues, config.Serving(config.Entry(x.ids.id(e.inbox), topic)))
-		}
-	}
+func (x *Index) changeOf(e *entry, removal bool) *listing.Change {
 	c := &listing.Change{
-		Kind: uint32(id.Conversation), Id: e.id.Bytes(), Contact: e.contact.Bytes(), Owner: x.ids.id(cmp.Or(e.owner, e.returnsTo)).Bytes(), Queues: id.ListBytes(slices.Compact(queues)),
+		Kind: uint32(id.Conversation), Id: e.id.Bytes(), Contact: e.contact.Bytes(), Owner: x.ids.id(cmp.Or(e.owner, e.returnsTo)).Bytes(),
+		Queues: [][]byte{x.ids.id(e.queue).Bytes()},
 		Status: e.status, Ticket: e.ticket, Deleted: e.deleted != 0, Unsent: e.unsent != 0, Score: int32(e.score), Removal: removal,
 		Seq: uint64(e.seq),
 	}

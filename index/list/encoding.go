@@ -43,11 +43,10 @@ func readRecord(c id.ID, data []byte) (*tracked, error) {
 
 // appendTo encodes the entry of a conversation that has ended, without the id, the contact and the time of the last activity.
 func (e *entry) appendTo(b []byte) []byte {
-	flags := bit(e.abandoned) | bit(e.ticket)<<1 | bit(e.queueByRule)<<2 | bit(e.missed)<<3 | bit(e.commented)<<4 |
-		bit(e.merged)<<5
+	flags := bit(e.abandoned) | bit(e.ticket)<<1 | bit(e.merged)<<2 | bit(e.missed)<<3 | bit(e.commented)<<4
 	b = append(b, flags, e.score, e.style, byte(e.status), e.channel, e.priority)
 	b = binary.AppendUvarint(b, uint64(e.times.Active-e.times.Started))
-	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent, e.queue, e.owner, e.inbox, e.topic} {
+	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent, e.queue, e.owner, e.inbox} {
 		b = binary.AppendUvarint(b, uint64(n))
 	}
 	for _, set := range append([][]uint32{e.agents, e.labels}, e.counted[:]...) {
@@ -62,12 +61,11 @@ func (e *entry) appendTo(b []byte) []byte {
 // read decodes what appendTo has encoded. It reuses the slices of the entry.
 func (e *entry) read(r *reader, active int64) {
 	head := r.take(6)
-	e.status, e.abandoned, e.ticket, e.queueByRule, e.score, e.style = conv.Status(head[3]), head[0]&1 != 0, head[0]&2 != 0, head[0]&4 != 0, head[1], head[2]
+	e.status, e.abandoned, e.ticket, e.merged, e.score, e.style = conv.Status(head[3]), head[0]&1 != 0, head[0]&2 != 0, head[0]&4 != 0, head[1], head[2]
 	e.missed, e.commented, e.channel, e.priority = head[0]&8 != 0, head[0]&16 != 0, head[4], head[5]
-	e.merged = head[0]&32 != 0
 	e.times.Active, e.times.Started = active, active-int64(r.uvarint())
 	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.number(), r.number(), r.number(), r.number(), r.number()
-	e.queue, e.owner, e.inbox, e.topic = r.number(), r.number(), r.number(), r.number()
+	e.queue, e.owner, e.inbox = r.number(), r.number(), r.number()
 	e.agents, e.labels = r.numbers(e.agents), r.numbers(e.labels)
 	for n := range e.counted {
 		e.counted[n] = r.numbers(e.counted[n])

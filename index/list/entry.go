@@ -17,7 +17,7 @@ type entry struct {
 	times        listing.Times
 	queue, owner uint32   // numbers of the dictionary
 	returnsTo    uint32   // likewise; of one that waits, the agent who had it last
-	inbox, topic uint32   // likewise; see topicID
+	inbox        uint32   // likewise
 	agents       []uint32 // all who took part
 	present      []uint32 // those who take part now or are invited
 	labels       []uint32
@@ -32,7 +32,6 @@ type entry struct {
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
-	queueByRule  bool // or it is merged, see conversation.KeepsQueue
 	missed       bool // it has recorded a missed target
 	commented    bool // its rating has a comment
 	merged       bool // it is merged into another conversation
@@ -57,7 +56,6 @@ type tracked struct {
 	entry    entry      // as of the last look
 	text     []byte     // likewise, see searchText
 	row      *conv.View // likewise, made when a page first has it; shared with the callers of Query
-	topic    string     // likewise
 	lostText bool       // since the last look
 
 	policy   id.ID            // of its targets, as of the last look
@@ -116,7 +114,7 @@ func (t *tracked) refresh(x *Index) {
 		inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 		rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
-		topic: x.ids.number(topicID(v.Topic)), queueByRule: conversation.KeepsQueue(v), missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
+		missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
 		commented: v.Comment != "", merged: listing.IsMerged(v),
 	}
 	if v.Status == conv.Status_NEW {
@@ -134,7 +132,7 @@ func (t *tracked) refresh(x *Index) {
 	if t.entry.merged { // an undo brings it back, as in the reports
 		t.entry.counted[listing.Figure_ABANDONED-1] = nil
 	}
-	t.text, t.row, t.topic = nil, nil, v.Topic
+	t.text, t.row = nil, nil
 }
 
 // searchText returns the result of textOf, which few queries need. The entry must be up to date.

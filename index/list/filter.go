@@ -57,12 +57,10 @@ type filter struct {
 
 	onlyMine, onlyUnassigned bool
 
-	config  *centre.Config         // decides what the viewer may read; if it is nil, queues does
-	seesAll bool                   // by config, the viewer sees every queue
-	members map[uint32]bool        // of the teams that the viewer supervises, unless they see all queues anyway
-	team    []term                 // see teamTerms
-	seen    map[readScope]decision // by config, for the conversations checked so far
-	recent  *[256]decision         // some of these by a hash, because the map would take a third of the time of a query
+	config  *centre.Config  // from which the viewer's access was read; nil if the query names the queues
+	seesAll bool            // by config, the viewer sees every queue
+	members map[uint32]bool // of the teams that the viewer supervises, unless they see all queues anyway
+	team    []term          // see teamTerms
 }
 
 // nobody is the number of an id that no conversation names.
@@ -118,10 +116,10 @@ func (x *Index) filter(q *listing.Query) filter {
 	}
 	f.masked = x.masks(q)
 	if q.Readable && x.opts.Config != nil {
-		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
-		viewer := f.config.Agents[f.viewer]
-		f.seesAll = viewer != nil && !viewer.Deactivated && f.config.SeesAll(viewer)
-		f.members = set(x.scopes.supervisedBy(f.config, f.viewer))
+		f.config = x.opts.Config()
+		f.seesAll = f.config.SeesEveryQueue(f.viewer)
+		f.queues = set(seenQueues(f.config, f.viewer))
+		f.members = set(supervised(f.config, f.viewer))
 		delete(f.members, nobody)
 	} else {
 		f.queues = set(q.Queues)

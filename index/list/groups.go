@@ -2,6 +2,7 @@ package list
 
 import (
 	"iter"
+	"maps"
 	"slices"
 
 	"parley/engine/id"
@@ -128,10 +129,10 @@ func (g *groups) choose(s *scan) (best []term, ok bool) {
 func (s *scan) queueTerms() ([]term, bool) {
 	queues := []uint32{s.queue}
 	if s.terms = s.terms[:0]; s.queue == 0 {
-		var all bool
-		if queues, all = s.index.scopes.visibleTo(&s.filter); all {
+		if s.everything || s.seesAll {
 			return nil, false
 		}
+		queues = slices.Collect(maps.Keys(s.queues))
 		s.terms = append(s.terms, s.teamTerms()...)
 	}
 	for _, queue := range queues {

@@ -56,7 +56,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 17
+const format = 18
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (

@@ -121,10 +121,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		viewer := id.FromBytes(q.Viewer)
 		sees := slices.ContainsFunc(q.Queues, func(x []byte) bool { return bytes.Equal(x, v.Queue) })
 		if q.Readable {
-			place := &conv.View{
-				Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Topic: v.Topic,
-				QueueByRule: v.QueueByRule, CloseReason: v.CloseReason,
-			}
+			place := &conv.View{Queue: v.Queue, Status: v.Status}
 			if v.DeletedAt == 0 || !bytes.Equal(v.LastAgent, q.Viewer) { // of a deleted conversation only the queue counts
 				place.LastAgent = v.LastAgent
 			}

@@ -2,7 +2,6 @@ package list
 
 import (
 	"math"
-	"slices"
 
 	"parley/engine/id"
 )
@@ -144,39 +143,29 @@ func (f *filter) repeats(p *plan, t term, e *entry) bool {
 }
 
 // scoped returns the plan that reads the scopes which the filter selects. In place of those that the viewer does not see, it reads the
-// conversations of the viewer and of their teams, if these are fewer. partly is that plan without the scopes that the viewer sees wholly.
+// conversations of the viewer and of their teams, if these are fewer. partly is that plan without the scopes that the viewer sees.
 func (f *filter) scoped(s *sizes) (p, partly plan) {
 	if f.seesAll && !f.narrowsScopes() && !f.parked && !f.sortsByInbox { // a large centre has thousands of scopes
 		return s.plan(term{kind: listed}), plan{}
 	}
-	var hidden plan
 	own := s.plan(f.teamTerms()...)
-	visible, anyQueue := f.index.scopes.visibleTo(f)
 	for scope, size := range s[byScope] {
 		e := inScope(scope)
-		if !f.matchesScope(&e) {
-			continue
-		}
-		some, all := false, false
-		if _, found := slices.BinarySearch(visible, e.queue); found || anyQueue {
-			some, all = f.seesScope(&e)
-		}
 		switch {
-		case all:
+		case !f.matchesScope(&e):
+		case f.sees(&e):
 			p.add(term{byScope, scope}, size)
-		case some:
+		case partly.postings <= own.postings:
 			partly.add(term{byScope, scope}, size)
-		case hidden.postings <= own.postings:
-			hidden.add(term{byScope, scope}, size)
 		}
 	}
-	if own.postings < hidden.postings {
-		hidden, partly.scopes = own, map[id.ID]bool{}
-		for _, t := range slices.Concat(p.terms, partly.terms) {
+	if own.postings < partly.postings {
+		partly = own
+		partly.scopes = map[id.ID]bool{}
+		for _, t := range p.terms {
 			partly.scopes[t.of] = true
 		}
 	}
-	partly.include(hidden)
 	p.include(partly)
 	p.scopes = partly.scopes
 	return p, partly

@@ -63,20 +63,19 @@ func numbered(kind termKind, n uint32) term {
 	return t
 }
 
-// scopeOf packs the fields of an entry that few conversations differ in, and that decide who may read it.
+// scopeOf packs the fields of an entry that few conversations differ in. Its queue decides who may read it.
 func scopeOf(e *entry) (s id.ID) {
 	binary.BigEndian.PutUint32(s[0:], e.queue)
 	binary.BigEndian.PutUint32(s[4:], e.inbox)
-	binary.BigEndian.PutUint32(s[8:], e.topic)
-	s[12], s[13], s[14], s[15] = e.style, e.channel, bit(e.ticket)|bit(e.queueByRule)<<1, byte(e.status)
+	s[12], s[13], s[14], s[15] = e.style, e.channel, bit(e.ticket), byte(e.status)
 	return s
 }
 
 // inScope returns an entry with the fields of a scope.
 func inScope(s id.ID) entry {
 	return entry{
-		queue: binary.BigEndian.Uint32(s[0:]), inbox: binary.BigEndian.Uint32(s[4:]), topic: binary.BigEndian.Uint32(s[8:]),
-		style: s[12], channel: s[13], ticket: s[14]&1 != 0, queueByRule: s[14]&2 != 0, status: conv.Status(s[15]),
+		queue: binary.BigEndian.Uint32(s[0:]), inbox: binary.BigEndian.Uint32(s[4:]),
+		style: s[12], channel: s[13], ticket: s[14] != 0, status: conv.Status(s[15]),
 	}
 }
 

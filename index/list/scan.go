@@ -147,8 +147,7 @@ func (s *scan) planPostings(sh *shard) (passes []pass) {
 		s.all += uint64(whole.postings - partly.postings)
 		for _, t := range sh.mu.groups.of(term{kind: superseded}) {
 			if s.matches(t.posted, nil) {
-				_, all := s.seesScope(t.posted)
-				s.all -= uint64(bit(all))
+				s.all -= uint64(bit(s.sees(t.posted)))
 			}
 		}
 		add(pass{})

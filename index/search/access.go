@@ -32,11 +32,6 @@ func (a *access) sees(scope string) bool {
 	return conversation.SeenBy(scopeView(scope), a.config, id.FromBytes(a.search.Viewer))
 }
 
-func (a *access) seesAll() bool {
-	viewer := a.config.Agent(id.FromBytes(a.search.Viewer))
-	return viewer != nil && !viewer.Deactivated && a.config.SeesAll(viewer)
-}
-
 func (a *access) covers(scope string) bool {
 	return !a.search.ByInbox() || a.search.Covers(scopeView(scope).Inbox)
 }
@@ -45,7 +40,7 @@ func (a *access) covers(scope string) bool {
 func (a *access) decide(scopes []string) {
 	everything := selection{inverse: true}
 	a.seen, a.inboxes = everything, everything
-	if !a.seesAll() { // a large centre has thousands of scopes
+	if !a.config.SeesEveryQueue(id.FromBytes(a.search.Viewer)) { // a large centre has thousands of scopes
 		a.seen = selectScopes(scopes, a.sees)
 	}
 	if a.search.ByInbox() {

@@ -10,7 +10,6 @@ import (
 	"github.com/blevesearch/bleve/v2/document"
 	index "github.com/blevesearch/bleve_index_api"
 
-	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -44,19 +43,10 @@ func trait(of byte, value ...byte) string { return string(append([]byte{of}, val
 // shardTrait has one byte for the shard, which is enough for id.MaxShards.
 func shardTrait(shard uint16) string { return trait(traitShard, byte(shard)) }
 
-// scope has the fields of a conversation from which conversation.SeenBy decides who may read it without having taken part.
+// scope has the queue and the owner, from which conversation.SeenBy decides who may read a conversation without having
+// taken part, and the inbox.
 func scope(v *conv.View) string {
-	b := make([]byte, 0, 64)
-	b = append(b, padded(v.Queue)...)
-	b = append(b, padded(v.Inbox)...)
-	if !conversation.Ended(v) {
-		return string(append(append(append(b, padded(listing.Owner(v))...), 0), v.Topic...))
-	}
-	returns := byte(1) // to the queue of its topic or inbox
-	if conversation.KeepsQueue(v) {
-		returns = 0
-	}
-	return string(append(append(append(b, padded(v.LastAgent)...), returns), v.Topic...))
+	return string(slices.Concat(padded(v.Queue), padded(v.Inbox), padded(listing.Owner(v))))
 }
 
 func padded(i []byte) []byte {
@@ -68,12 +58,7 @@ func queueOfScope(scope string) string { return scope[:len(id.ID{})] }
 
 // scopeView is a view for conversation.SeenBy.
 func scopeView(scope string) *conv.View {
-	owner := []byte(scope[32:48])
-	v := &conv.View{Queue: []byte(scope[:16]), Inbox: []byte(scope[16:32]), Agent: owner, LastAgent: owner, Status: conv.Status_OPEN, Topic: scope[49:]}
-	if scope[48] == 1 {
-		v.Status = conv.Status_CLOSED
-	}
-	return v
+	return &conv.View{Queue: []byte(scope[:16]), Inbox: []byte(scope[16:32]), Agent: []byte(scope[32:48])}
 }
 
 // record is what the index stores of each document. Searches read it for the candidates of a page.

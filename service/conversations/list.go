@@ -80,7 +80,7 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
 	if serving || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
 		for queue := range c.Queues {
-			if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
+			if serving || c.Sees(x.Caller.ID, queue) {
 				q.Queues = append(q.Queues, queue.Bytes())
 			}
 		}

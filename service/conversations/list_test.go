@@ -120,8 +120,8 @@ func TestListsByMembership(t *testing.T) {
 	})
 }
 
-// Conversations of a queue without members are listed exactly for those who may read them: members of the fallback queue while
-// they are open, and members of the inbox's queue after they have ended.
+// Conversations of a queue without members are listed exactly for those who may read them: members of the fallback queue once
+// they have moved there. An ended one stays in its queue, and the members of its inbox's queue do not get it.
 func TestListsShowWhatMayBeRead(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		ended := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
@@ -148,7 +148,7 @@ func TestListsShowWhatMayBeRead(t *testing.T) {
 
 		check := func(when string) {
 			t.Helper()
-			for who, want := range map[id.ID][]string{gatewaytest.Ana: {open}, gatewaytest.Bo: {ended}, gatewaytest.Sofia: {ended, open}} {
+			for who, want := range map[id.ID][]string{gatewaytest.Ana: {open}, gatewaytest.Bo: nil, gatewaytest.Sofia: {ended, open}} {
 				client := r.SignIn(who)
 				l := Do[protocol.ListOK](client, "list", protocol.List{})
 				if l.Total != len(want) || len(l.Rows) != len(want) {

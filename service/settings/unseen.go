@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/gateway/protocol"
@@ -21,8 +20,7 @@ func unseenQueues(
 	c := x.Backend.Config()
 	ok := &protocol.UnseenQueuesOK{Queues: []protocol.Named{}}
 	unseen := slices.DeleteFunc(c.UnseenQueues(), func(queue id.ID) bool {
-		foreign := x.Caller.Key != nil && !c.Sees(x.Caller.ID, queue)
-		return foreign || !c.Serving(queue).IsZero()
+		return x.Caller.Key != nil && !c.Sees(x.Caller.ID, queue)
 	})
 	if len(unseen) == 0 {
 		return ok, nil
@@ -31,7 +29,7 @@ func unseenQueues(
 	page, partial := index.List.Ask(ctx, x.Backend, open)
 	for _, b := range page.Backlog {
 		queue := id.FromBytes(b.Queue)
-		if slices.Contains(unseen, queue) && !inboxIsServed(c, id.FromBytes(b.Inbox)) {
+		if slices.Contains(unseen, queue) {
 			named := protocol.Named{ID: id.Format(id.Queue, queue), Name: c.Queue(queue).Name}
 			ok.Queues = append(ok.Queues, named)
 		}
@@ -41,16 +39,4 @@ func unseenQueues(
 	})
 	ok.Queues, ok.Partial = slices.Compact(ok.Queues), partial
 	return ok, nil
-}
-
-// inboxIsServed reports whether somebody serves the queues of an inbox and of all its topics.
-// These agents also see the inbox's conversations in queues without members.
-func inboxIsServed(c *centre.Config, inbox id.ID) bool {
-	unserved := func(topic string) bool { return c.Serving(c.Entry(inbox, topic)).IsZero() }
-	for _, t := range c.Inbox(inbox).GetTopics() {
-		if unserved(t.Name) {
-			return false
-		}
-	}
-	return !unserved("")
 }
