@@ -10,9 +10,9 @@ import (
 
 const noticesEndSince = 7 // cluster version
 
-// noticeRecipients returns the agents who may have a notice of a merge or of a side conversation.
+// noticeRecipients returns the agents who may have a notice of a merge, a side conversation or a failed reply.
 func (c *core) noticeRecipients() (all []id.ID) {
-	if len(c.merged) == 0 && len(c.sides) == 0 {
+	if len(c.merged) == 0 && len(c.sides) == 0 && !c.replyFailed {
 		return nil
 	}
 	add := func(agent id.ID) {

@@ -49,13 +49,20 @@ func (d *draft) deleteMessage(c *conv.MessageRef) error {
 	case len(d.deleted) >= maxDeleted:
 		return ErrTooManyDeleted
 	}
-	d.emit(&conv.Event{Body: &conv.Event_MessageDeleted{MessageDeleted: c}})
+	deleted := event.Clone(c)
+	deleted.Unarrived = d.isUnarrivedReply(c)
+	d.emit(&conv.Event{Body: &conv.Event_MessageDeleted{MessageDeleted: deleted}})
 	d.answer()
+	if deleted.Unarrived {
+		d.replyDeleted()
+	}
 	return nil
 }
 
 // RestoreWithin is how long a deleted conversation can be restored. Then it is erased.
 const RestoreWithin = 30 * 24 * time.Hour
+
+const resumesDeletedSince = 8 // cluster version
 
 // remove deletes the conversation: nobody sees it any more but supervisors among the deleted ones (F50). One that is open is closed before.
 // Deleting it again changes nothing.
@@ -69,16 +76,19 @@ func (d *draft) remove(who *centre.Agent) error {
 		return entity.ErrForbidden
 	case d.deletedAt != 0:
 		return nil
-	case d.status != conv.Status_CLOSED:
+	}
+	unfinished := !d.ended() && d.style == centre.Style_MESSAGING && d.env.ClusterVersion >= resumesDeletedSince
+	if d.status != conv.Status_CLOSED {
 		d.shut(conv.CloseReason_BY_AGENT, false)
 	}
 	d.withdrawNeeds(false)
-	d.emit(&conv.Event{Body: &conv.Event_Deleted{Deleted: &conv.Delete{}}})
+	d.emit(&conv.Event{Body: &conv.Event_Deleted{Deleted: &conv.Delete{Unfinished: unfinished}}})
 	d.answer()
 	return nil
 }
 
-// restore brings a deleted conversation back. It stays closed.
+// restore brings a deleted conversation back. A ticket or another lasting conversation that had not ended
+// returns to its last agent or its queue. Any other one stays closed.
 //
 // Errors: entity.ErrForbidden, entity.ErrUnknownEntity when it is too late or erased, entity.ErrClusterVersion.
 func (d *draft) restore(who *centre.Agent) error {
@@ -92,13 +102,22 @@ func (d *draft) restore(who *centre.Agent) error {
 	case d.erasedAt != 0, d.now()-d.deletedAt >= RestoreWithin.Milliseconds():
 		return entity.ErrUnknownEntity
 	}
+	unfinished, hadBot := d.deletedUnfinished, d.endedWithBot()
 	d.emit(&conv.Event{Body: &conv.Event_Restored{Restored: &conv.Restore{}}})
 	d.answer()
+	if unfinished {
+		d.contactResumed()
+		d.reopenClosed(&conv.Reopened{}, hadBot)
+		d.seekReturn()
+	}
 	return nil
 }
 
 func (c *core) applyMessageDeleted(b *conv.MessageRef) {
 	c.deleted = append(slices.Clip(c.deleted), b.Seq)
+	if b.Unarrived && c.answerReplies > 0 { // a view does not count them
+		c.answerReplies--
+	}
 	if b.WithSubject {
 		c.subject = ""
 	}

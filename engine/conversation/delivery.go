@@ -111,6 +111,9 @@ func (d *draft) advanceDelivery(known, news *conv.Delivery) {
 	if to.AsksRating && to.State == conv.DeliveryState_DELIVERY_FAILED {
 		d.ratingFailed()
 	}
+	if Undelivered(to) {
+		d.deliveryFailed(to)
+	}
 }
 
 // detailOf returns what another system has said about a failure, in at most n code points. It masks that, because the host masks only commands.

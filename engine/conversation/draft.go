@@ -120,6 +120,11 @@ func (d *draft) contactEnded() {
 	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Ended{Ended: ended}})
 }
 
+func (d *draft) contactResumed() {
+	resumed := &ctc.Resumed{Conversation: d.env.Self.ID.Bytes()}
+	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Resumed{Resumed: resumed}})
+}
+
 // renewedWait bounds how often a conversation asks its queue whether somebody serves it, which may not be the case all night.
 const renewedWait = 10 * time.Minute
 
@@ -174,7 +179,7 @@ func (d *draft) enqueue(w enqueueOptions) {
 	if d.ticket() || d.messaging != nil { // the customer would not learn that the wait is over
 		m = 0
 	}
-	if d.wokenBy == conv.WokenBy_WOKEN_BY_SIDE_REPLY { // an agent has to pass the answer on
+	if d.wokenBy == conv.WokenBy_WOKEN_BY_SIDE_REPLY || d.replyFailed { // an agent has to pass the answer on
 		m = 0
 	}
 	if m > 0 && w.outage {

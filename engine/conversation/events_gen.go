@@ -45,6 +45,7 @@ const (
 	kindSetSince               = 3
 	mailPlannedSince           = 3
 	mailSince                  = 3
+	replyFailedSince           = 8
 	deliverySince              = 4
 	originalKeptSince          = 4
 	linkedSince                = 3
@@ -91,6 +92,7 @@ var eventsSince = map[protoreflect.Name]uint32{
 	"kind_set":                kindSetSince,
 	"mail_planned":            mailPlannedSince,
 	"mail":                    mailSince,
+	"reply_failed":            replyFailedSince,
 	"delivery":                deliverySince,
 	"original_kept":           originalKeptSince,
 	"linked":                  linkedSince,
@@ -217,7 +219,7 @@ func (c *core) applyBody(body *conv.Event, e *event.Event, at int64) {
 	case *conv.Event_Muted:
 		c.applyMuted(b.Muted)
 	case *conv.Event_Deleted:
-		c.applyDeleted(at)
+		c.applyDeleted(b.Deleted, at)
 	case *conv.Event_Restored:
 		c.applyRestored()
 	case *conv.Event_Erased:
@@ -246,6 +248,8 @@ func (c *core) applyBody(body *conv.Event, e *event.Event, at int64) {
 		c.applyMailPlanned(b.MailPlanned)
 	case *conv.Event_Mail:
 		c.applyMail(b.Mail, at)
+	case *conv.Event_ReplyFailed:
+		c.applyReplyFailed(b.ReplyFailed, at)
 	case *conv.Event_Delivery:
 		c.applyDelivery(b.Delivery)
 	case *conv.Event_OriginalKept:

@@ -50,6 +50,9 @@ func (c *core) apply(e *event.Event) {
 	}
 	c.applyBody(body, e, at)
 	c.applyWaking(body, at)
+	if c.replyFailed {
+		c.settleFailedReply(body)
+	}
 	if c.toolCall != nil {
 		c.applyToToolCall(body, contact)
 	}
@@ -76,7 +79,7 @@ func (c *core) apply(e *event.Event) {
 	}
 	// The message of a program was the reply. A note of somebody in copy is not the last message, and the next event reopens the conversation.
 	if c.last.exists && !c.lastByCustomer && (c.ended() || c.parked()) && !body.GetPosted().GetNote() &&
-		c.reason != conv.CloseReason_MERGED {
+		c.reason != conv.CloseReason_MERGED && !c.replyFailed {
 		c.unansweredSince = 0
 	}
 	if c.unansweredSince == 0 || len(c.awaiting) == 0 {
@@ -98,7 +101,7 @@ func (c *core) applySilenceTimed(b *conv.SilenceTimed) { c.silentUntil = b.Until
 
 func (c *core) applyBanned(b *conv.Banned) {
 	if !b.Lifted { // also of a conversation that had ended before
-		c.mail.failedAt, c.mail.unsent = 0, nil
+		c.mail.failedAt, c.mail.unsent, c.deletedUnfinished = 0, nil, false
 	}
 }
 
@@ -203,9 +206,11 @@ func (c *core) applyReopened(b *conv.Reopened, at int64) {
 	}
 }
 
-func (c *core) applyDeleted(at int64) { c.deletedAt, c.survey = at, false }
+func (c *core) applyDeleted(b *conv.Delete, at int64) {
+	c.deletedAt, c.survey, c.deletedUnfinished = at, false, b.GetUnfinished()
+}
 
-func (c *core) applyRestored() { c.deletedAt = 0 }
+func (c *core) applyRestored() { c.deletedAt, c.deletedUnfinished = 0, false }
 
 func (c *core) applyCustomerConnected(b *conv.CustomerConnected) {
 	c.sessions = with(c.sessions, id.FromBytes(b.Session))
@@ -293,6 +298,9 @@ func (c *core) applyMessage(b *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	c.applyUnreadTime(b, e)
+	if b.Reply {
+		c.applyReply(e.Pub, at)
+	}
 	if b.Mailed {
 		c.mail.reply = e.Pub
 	}

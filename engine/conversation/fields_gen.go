@@ -79,6 +79,10 @@ type fields struct {
 	blindCopied        []string
 	sides              []*conv.SideThread
 	sideTicket         id.ID
+	answerSince        int64
+	answerAfter        uint64
+	answerUpto         uint64
+	answerAt           int64
 	awaiting           []int64
 	reopenedAt         int64
 	replyUntil         int64
@@ -98,6 +102,7 @@ type fields struct {
 	reason             conv.CloseReason
 	score              int32
 	channel            conv.Channel
+	answerReplies      uint32
 	wokenBy            conv.WokenBy
 	returnWaited       bool
 	lost               bool
@@ -107,6 +112,8 @@ type fields struct {
 	muted              bool
 	verified           bool
 	reopenedForSide    bool
+	replyFailed        bool
+	deletedUnfinished  bool
 	queueByRule        bool
 	reminded           bool
 }
@@ -198,6 +205,13 @@ func (f *fields) toState() *conv.State {
 		Sides:              f.sides,
 		SideTicket:         f.sideTicket.Bytes(),
 		ReopenedForSide:    f.reopenedForSide,
+		AnswerSince:        f.answerSince,
+		AnswerAfter:        f.answerAfter,
+		AnswerUpto:         f.answerUpto,
+		AnswerReplies:      f.answerReplies,
+		ReplyFailed:        f.replyFailed,
+		AnswerAt:           f.answerAt,
+		DeletedUnfinished:  f.deletedUnfinished,
 		WokenBy:            f.wokenBy,
 		Awaiting:           f.awaiting,
 		ReopenedAt:         f.reopenedAt,
@@ -301,6 +315,13 @@ func (f *fields) fromState(m *conv.State) {
 	f.sides = m.Sides
 	f.sideTicket = id.FromBytes(m.SideTicket)
 	f.reopenedForSide = m.ReopenedForSide
+	f.answerSince = m.AnswerSince
+	f.answerAfter = m.AnswerAfter
+	f.answerUpto = m.AnswerUpto
+	f.answerReplies = m.AnswerReplies
+	f.replyFailed = m.ReplyFailed
+	f.answerAt = m.AnswerAt
+	f.deletedUnfinished = m.DeletedUnfinished
 	f.wokenBy = m.WokenBy
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
@@ -390,6 +411,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		Sides:            f.sides,
 		SideTicket:       sharedID(f.sideTicket, earlier.GetSideTicket()),
 		ReopenedForSide:  f.reopenedForSide,
+		ReplyFailed:      f.replyFailed,
 		Awaiting:         f.awaiting,
 		ReopenedAt:       f.reopenedAt,
 		QueueByRule:      f.queueByRule,
@@ -471,6 +493,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.sides = m.Sides
 	f.sideTicket = id.FromBytes(m.SideTicket)
 	f.reopenedForSide = m.ReopenedForSide
+	f.replyFailed = m.ReplyFailed
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
 	f.queueByRule = m.QueueByRule

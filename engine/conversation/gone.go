@@ -64,8 +64,9 @@ func (c *core) customerGone() bool {
 }
 
 // awaitsReply reports whether the customer wrote last, and has not deleted all of it, or whether a note of somebody in copy follows the last message.
+// A customer whose answer has not arrived waits too.
 func (c *core) awaitsReply() bool {
-	if slices.ContainsFunc(c.merged, isUnanswered) {
+	if c.replyFailed || slices.ContainsFunc(c.merged, isUnanswered) {
 		return true
 	}
 	return c.lastByCustomer && c.unansweredSince != 0 || len(c.awaiting) > 0 && slices.Max(c.awaiting) > c.lastAt

@@ -161,6 +161,9 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 	if m.Kind == conv.MailKind_RATING && end.State != conv.MailState_MAIL_SENT {
 		d.ratingFailed()
 	}
+	if m.Kind == conv.MailKind_UNREAD && end.State == conv.MailState_MAIL_FAILED {
+		d.mailNotDelivered(end)
+	}
 	if m.Kind == conv.MailKind_CODE && end.State == conv.MailState_MAIL_FAILED {
 		d.codeFailed(m)
 	}
@@ -196,6 +199,8 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
 	if c.Rating {
 		d.ratingFailed()
+	} else if c.Next == 0 && !c.Complaint {
+		d.mailReturned(c.To)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package conversation_test
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -43,6 +44,11 @@ func unread(t *testing.T) *talk {
 	k.advance(time.Hour)
 	k.do(event.Agent(ana), say("It is on its way"))
 	return k
+}
+
+// keepOnlyMails forgets the other effects of the last step.
+func (k *talk) keepOnlyMails() {
+	k.last = slices.DeleteFunc(k.last, func(e entity.Send) bool { return e.Target.Kind != id.Mail })
 }
 
 func (k *talk) mail() *conv.Mail {
@@ -319,7 +325,7 @@ func TestRepliesThatWereDeliveredAreNotSentAgain(t *testing.T) {
 	}
 
 	k.do(event.Agent(ana), sendNow)
-	if len(k.last) != 2 {
+	if k.keepOnlyMails(); len(k.last) != 2 {
 		t.Fatalf("effects: %v", k.last)
 	}
 	one, two := is(k.last[0].Body.(*conv.Mail), first.After, first.Upto), is(k.last[1].Body.(*conv.Mail), long.After, long.Upto)
@@ -329,7 +335,7 @@ func TestRepliesThatWereDeliveredAreNotSentAgain(t *testing.T) {
 	k.delivered(is(k.mail(), two.Upto-2, two.Upto), two.Upto)
 
 	k.do(event.Agent(ana), sendNow)
-	if len(k.last) != 1 {
+	if k.keepOnlyMails(); len(k.last) != 1 {
 		t.Fatalf("effects: %v", k.last)
 	}
 	k.delivered(is(k.mail(), first.After, first.Upto), first.Upto)

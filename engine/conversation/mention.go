@@ -113,9 +113,10 @@ func (d *draft) notifyMentioned(p *conv.Posted, author id.ID) {
 
 // Reasons for which an agent is notified without being mentioned.
 const (
-	ReasonSideReply  = "side_reply"
-	ReasonSideFailed = "side_failed"
-	ReasonMerged     = "merged"
+	ReasonSideReply   = "side_reply"
+	ReasonSideFailed  = "side_failed"
+	ReasonMerged      = "merged"
+	ReasonReplyFailed = "reply_failed"
 )
 
 // notifyAgent adds the last event to the mentions of an active agent, unless that is its author.

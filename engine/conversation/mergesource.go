@@ -9,7 +9,6 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
-	"parley/engine/msg/ctc"
 )
 
 // This file has a merge as its source sees it. mergetarget.go has the other side.
@@ -243,8 +242,7 @@ func (d *draft) resume(left *conv.MergeSource) {
 		d.releaseSources(isUnfinished)
 		return
 	}
-	resumed := &ctc.Command_Resumed{Resumed: &ctc.Resumed{Conversation: d.env.Self.ID.Bytes()}}
-	d.send(id.Contact, d.contact, &ctc.Command{Body: resumed})
+	d.contactResumed()
 	if resolved != nil && !hasWork {
 		d.restoreResolution(resolved)
 		d.awaitSessions()
@@ -254,11 +252,7 @@ func (d *draft) resume(left *conv.MergeSource) {
 		Unmerged: true, Resolved: resolved != nil, UnansweredSince: unansweredSince,
 		SideReply: hasWork && !left.GetOwesReply() && unansweredSince == 0,
 	}
-	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: reopened}})
-	if hadBot { // it was told that the conversation is over
-		d.leaveBot(conv.Handover_HANDOVER_AGENT, event.Author{})
-	}
-	d.awaitSessions()
+	d.reopenClosed(reopened, hadBot)
 	if parked != nil && !hasWork && d.mayReturn() {
 		d.park(event.Clone(parked)) // a snooze that is over ends at the next wake-up
 		// As in leaveWith, a public event tells the customer's page that it is in no queue.
@@ -267,6 +261,15 @@ func (d *draft) resume(left *conv.MergeSource) {
 		return
 	}
 	d.seekReturn() // within the limits, because the freed slot may be in use by now
+}
+
+// reopenClosed takes back the closing by a merge or a deletion.
+func (d *draft) reopenClosed(why *conv.Reopened, hadBot bool) {
+	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: why}})
+	if hadBot { // it was told that the conversation is over
+		d.leaveBot(conv.Handover_HANDOVER_AGENT, event.Author{})
+	}
+	d.awaitSessions()
 }
 
 // restoreResolution resolves the conversation as it was before the merge. If its time to close has

@@ -132,6 +132,7 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if d.env.ClusterVersion >= 4 {
 		e.GetPosted().OriginalText = p.OriginalText
 	}
+	e.GetPosted().Reply = !p.Note && d.env.ClusterVersion >= replyFailedSince
 	if !p.Note && !program {
 		e.GetPosted().SilentUntil = d.silentBy()
 	}

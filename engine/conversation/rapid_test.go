@@ -329,6 +329,7 @@ func TestRandomWalkAgainstThePlainModel(t *testing.T) {
 					w.m.deleted = append(w.m.deleted, e.Seq)
 					w.m.awaitsReply = w.m.awaitsReply && w.unanswered()
 				}
+				w.s.Mark(customer, 0, w.s.View().Pub) // replyfailed_test.go has replies that have not arrived
 				w.does(by, deletion(w.talk, e.Seq), want)
 			},
 			"queue answers": func(rt *rapid.T) {

@@ -157,8 +157,10 @@ func TestF39NoRequestFollowsAFailedReply(t *testing.T) {
 	k.do(event.Agent(ana), resolve)
 	k.advance(20 * time.Second)
 	k.mailed(k.mail(), conversation.MailRejected, nil)
+	k.returnsTo(t, ana)
+	k.do(event.Agent(ana), resolve)
 	k.advance(time.Millisecond)
-	k.expectRequests("planned", "skipped undelivered")
+	k.expectRequests("planned", "cancelled reopened", "skipped undelivered")
 }
 
 func TestF39AFollowUpCancelsTheRequest(t *testing.T) {

@@ -92,7 +92,7 @@ func (d *draft) serveReference(p *conv.Posted) {
 	case p.Notice:
 	case p.MergedFrom.Side:
 		d.notifyAgent(d.lastAgent, id.ID{}, ReasonSideReply)
-		d.wakeForSide()
+		d.returnToWork(&conv.Reopened{SideReply: true})
 	case d.status == conv.Status_RESOLVED || d.parked():
 		d.comeBack(&conv.Reopened{ByCustomer: true, ForMerge: true})
 	case d.lost:

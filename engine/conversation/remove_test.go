@@ -41,7 +41,11 @@ func TestT32ADeletedConversationIsClosed(t *testing.T) {
 			t.Errorf("the customer rates it: %v", err)
 		}
 		k.do(event.Agent(sue), restore)
-		k.expect(t, []string{"Restored"}, nil)
+		if style == centre.Style_LIVE {
+			k.expect(t, []string{"Restored"}, nil)
+		} else {
+			k.returnsTo(t, ana)
+		}
 		k.do(event.Agent(sue), restore)
 		k.expect(t, nil, nil)
 		k.do(event.Agent(sue), note("A mistake"))

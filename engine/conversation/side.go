@@ -145,7 +145,7 @@ func (d *draft) sideReply(c *conv.SideReply) error {
 		asker := cmp.Or(idOf(SideByID(d.sides, side.Id).Author), idOf(c.Thread.GetAuthor()))
 		d.notifyOfSide(asker, ReasonSideReply)
 	}
-	d.wakeForSide()
+	d.returnToWork(&conv.Reopened{SideReply: true})
 	return nil
 }
 
@@ -213,19 +213,6 @@ func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 		side.Question = &conv.MessageCopy{Conversation: c.AskedIn, Seq: c.Thread.Sent}
 	}
 	return side, nil
-}
-
-func (d *draft) wakeForSide() {
-	if d.resolveAt != 0 {
-		d.emit(&conv.Event{Body: &conv.Event_ResolveCancelled{ResolveCancelled: &conv.ResolveCancelled{}}})
-	}
-	switch {
-	case d.parked() || d.status == conv.Status_RESOLVED && !d.muted:
-		d.comeBack(&conv.Reopened{SideReply: true})
-	case d.lost:
-		d.giveUpOwner()
-		d.seekReturn()
-	}
 }
 
 // recordSideMail records what became of an e-mail to a third party. The agent is told of a failure,

@@ -146,6 +146,7 @@ func (w *writer) body(body any, set []byte) {
 		w.flag(`,"notice":`, m.Notice)
 		w.flag(`,"failed":`, m.Failed)
 		w.named(`,"sent_by":`, m.SentBy)
+		w.nonZero(`,"public_seq":`, int64(m.PublicSeq))
 		if m.People != nil {
 			w.value(`,"people":`, m.People)
 		}

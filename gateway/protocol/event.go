@@ -62,6 +62,8 @@ type MessageBody struct {
 	Failed   bool    `json:"failed,omitempty" doc:"an imported reply that did not reach the customer"`
 	SentBy   *Named  `json:"sent_by,omitempty" doc:"who has sent it with announce; from is the system"`
 
+	PublicSeq uint64 `json:"public_seq,omitempty" doc:"of a reply that can also go by e-mail: its seq for the customer, by which the events mail and reply_failed name it"`
+
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`
 	Side   *Side       `json:"side,omitempty" doc:"of a note that belongs to a side conversation"`
 	Tool   *ToolNote   `json:"tool,omitempty" doc:"of a note that is a step in the call of a tool"`
@@ -216,6 +218,15 @@ type MailBody struct {
 	Detail   string `json:"detail,omitempty" class:"mixed" doc:"what the mail server said"`
 	Side     uint32 `json:"side,omitempty" doc:"of the kind side: the side conversation"`
 	Seq      uint64 `json:"seq,omitempty" doc:"of the kind side: the message"`
+	After    uint64 `json:"after,omitempty" doc:"of the kind unread: it has the replies whose public_seq is higher"`
+	Upto     uint64 `json:"upto,omitempty" doc:"of the kind unread: the public_seq of its last reply"`
+}
+
+// ReplyFailedBody says why the customer is unanswered again.
+type ReplyFailedBody struct {
+	Deleted bool   `json:"deleted,omitempty" doc:"the replies were deleted before they arrived; otherwise their delivery has failed"`
+	After   uint64 `json:"after,omitempty" doc:"of an e-mail that came back: as in mail"`
+	Upto    uint64 `json:"upto,omitempty" doc:"of an e-mail that came back: as in mail"`
 }
 
 // UntilBody is the body of events that start a period: the time for a disconnected customer to come back, the wait for an owner

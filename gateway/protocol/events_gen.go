@@ -57,6 +57,7 @@ var Events = []Kind{
 	{"kind_set", PublicKindSet{}, "The conversation has become a ticket, which is answered by e-mail, or a live one again."},
 	{"mail_planned", UntilBody{}, "Unread replies will be sent by e-mail at `until`. Without it they will not."},
 	{"mail", MailBody{}, "An e-mail about the conversation, or its result. Customers get it only for transcripts that they requested."},
+	{"reply_failed", ReplyFailedBody{}, "A reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened."},
 	{"delivery", DeliveryBody{}, "A reply in a messaging channel has another state. Without this event it is pending."},
 	{"original_kept", OriginalKeptBody{}, "The e-mail that has become these messages is stored as it arrived. `original_mail` returns it."},
 	{"linked", Linked{}, "A ticket was created from the conversation, or a linked conversation has another status."},

@@ -358,7 +358,7 @@ type Mention struct {
 	At     int64  `json:"at"`
 	By     Named  `json:"by"`
 	Unread bool   `json:"unread,omitempty" doc:"until read_mention"`
-	Reason string `json:"reason,omitempty" class:"plain" enum:"side_reply,side_failed,merged" doc:"in place of a mention: a third party has answered, an e-mail to one has failed, or a conversation was merged into this one. by is empty for the first two"`
+	Reason string `json:"reason,omitempty" class:"plain" enum:"side_reply,side_failed,reply_failed,merged" doc:"in place of a mention: a third party has answered, an e-mail to one has failed, a reply has not reached the customer, or a conversation was merged into this one. by is empty for all but the last"`
 }
 
 // Offer is an open offer to the agent, or a colleague's question, which is in the field invited of the conversation's row.

@@ -221,10 +221,18 @@ func mailPlannedBody(b *conv.MailPlanned) protocol.UntilBody {
 }
 
 func mailBody(b *conv.Mail) protocol.MailBody {
-	return protocol.MailBody{
+	body := protocol.MailBody{
 		PublicMail: publicMail(b), To: b.To, Messages: b.Messages, Detail: b.Detail,
 		Side: b.Side, Seq: b.Seq,
 	}
+	if b.Kind == conv.MailKind_UNREAD {
+		body.After, body.Upto = b.After, b.Upto
+	}
+	return body
+}
+
+func replyFailedBody(b *conv.ReplyFailed) protocol.ReplyFailedBody {
+	return protocol.ReplyFailedBody{Deleted: b.Deleted, After: b.Returned.GetAfter(), Upto: b.Returned.GetUpto()}
 }
 
 func bannedBody(b *conv.Banned) protocol.BannedBody {
@@ -236,6 +244,9 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt}
 	m.SentBy, m.Failed = s.agentOrNone(p.SentBy), p.Failed
 	m.Notice = p.Notice || p.WhileMerged && !p.Note // the answer is due in the target
+	if p.Mailed {
+		m.PublicSeq = e.Pub
+	}
 	m.Tool = toolNote(s, e, p.Tool)
 	m.MergedFrom = p.MergedFrom.GetNumber()
 	m.MergedFromConv = mergedFrom(e, p)

@@ -120,6 +120,8 @@ func agentEvent(s *Scope, e *event.Event) (string, any) {
 		return "mail_planned", mailPlannedBody(b.MailPlanned)
 	case *conv.Event_Mail:
 		return "mail", mailBody(b.Mail)
+	case *conv.Event_ReplyFailed:
+		return "reply_failed", replyFailedBody(b.ReplyFailed)
 	case *conv.Event_Delivery:
 		return "delivery", deliveryBody(s, b.Delivery)
 	case *conv.Event_OriginalKept:

@@ -1135,9 +1135,10 @@ func (TicketOrigin) EnumDescriptor() ([]byte, []int) {
 type WokenBy int32
 
 const (
-	WokenBy_WOKEN_BY_UNSET      WokenBy = 0
-	WokenBy_WOKEN_BY_SIDE_REPLY WokenBy = 1
-	WokenBy_WOKEN_BY_MERGE      WokenBy = 2 // or its undoing
+	WokenBy_WOKEN_BY_UNSET        WokenBy = 0
+	WokenBy_WOKEN_BY_SIDE_REPLY   WokenBy = 1
+	WokenBy_WOKEN_BY_MERGE        WokenBy = 2 // or its undoing
+	WokenBy_WOKEN_BY_FAILED_REPLY WokenBy = 3
 )
 
 // Enum value maps for WokenBy.
@@ -1146,11 +1147,13 @@ var (
 		0: "WOKEN_BY_UNSET",
 		1: "WOKEN_BY_SIDE_REPLY",
 		2: "WOKEN_BY_MERGE",
+		3: "WOKEN_BY_FAILED_REPLY",
 	}
 	WokenBy_value = map[string]int32{
-		"WOKEN_BY_UNSET":      0,
-		"WOKEN_BY_SIDE_REPLY": 1,
-		"WOKEN_BY_MERGE":      2,
+		"WOKEN_BY_UNSET":        0,
+		"WOKEN_BY_SIDE_REPLY":   1,
+		"WOKEN_BY_MERGE":        2,
+		"WOKEN_BY_FAILED_REPLY": 3,
 	}
 )
 
@@ -1352,7 +1355,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1407,7 +1410,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99, 0}
 }
 
 type RatingRequest_State int32
@@ -1468,7 +1471,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128, 0}
 }
 
 type TextRange_Field int32
@@ -1517,7 +1520,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140, 0}
 }
 
 type Attachment struct {
@@ -7457,6 +7460,7 @@ func (*End) Descriptor() ([]byte, []int) {
 // Delete and Restore are both the commands and their events.
 type Delete struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Unfinished    bool                   `protobuf:"varint,1,opt,name=unfinished,proto3" json:"unfinished,omitempty"` // of the event: restoring it returns it to an agent. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7489,6 +7493,13 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+}
+
+func (x *Delete) GetUnfinished() bool {
+	if x != nil {
+		return x.Unfinished
+	}
+	return false
 }
 
 type Restore struct {
@@ -8274,11 +8285,12 @@ func (x *Announce) GetAttempt() []byte {
 type MailFailed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
-	Detail        string                 `protobuf:"bytes,2,opt,name=detail,proto3" json:"detail,omitempty"`     // what the server said, one line
-	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`      // the e-mail is not sent yet, and this is the next attempt; 0 = it came back
-	Rating        bool                   `protobuf:"varint,2310,opt,name=rating,proto3" json:"rating,omitempty"` // the e-mail has asked for a rating, and has not arrived
-	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`     // the side conversation to which the e-mail belongs; 0 = none
-	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`       // with side: of the message; 0 = the last one that was sent in it
+	Detail        string                 `protobuf:"bytes,2,opt,name=detail,proto3" json:"detail,omitempty"`           // what the server said, one line
+	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`            // the e-mail is not sent yet, and this is the next attempt; 0 = it came back
+	Complaint     bool                   `protobuf:"varint,2402,opt,name=complaint,proto3" json:"complaint,omitempty"` // the e-mail has arrived, and its recipient has marked it as spam
+	Rating        bool                   `protobuf:"varint,2310,opt,name=rating,proto3" json:"rating,omitempty"`       // the e-mail has asked for a rating, and has not arrived
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`           // the side conversation to which the e-mail belongs; 0 = none
+	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`             // with side: of the message; 0 = the last one that was sent in it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8332,6 +8344,13 @@ func (x *MailFailed) GetNext() int64 {
 		return x.Next
 	}
 	return 0
+}
+
+func (x *MailFailed) GetComplaint() bool {
+	if x != nil {
+		return x.Complaint
+	}
+	return false
 }
 
 func (x *MailFailed) GetRating() bool {
@@ -8504,6 +8523,75 @@ func (x *Mail) GetSeq() uint64 {
 	return 0
 }
 
+// ReplyFailed records that the customer lacks an answer, because a reply has not arrived.
+type ReplyFailed struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Deleted         bool                   `protobuf:"varint,1,opt,name=deleted,proto3" json:"deleted,omitempty"`                                        // the replies were deleted before they arrived; otherwise their delivery has failed
+	UnansweredSince int64                  `protobuf:"varint,2,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"` // 0 in a closed conversation
+	ReplyUntil      int64                  `protobuf:"varint,3,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`                // as in Posted
+	Returned        *MailRange             `protobuf:"bytes,4,opt,name=returned,proto3" json:"returned,omitempty"`                                       // of a bounce: the replies that are to be sent again
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *ReplyFailed) Reset() {
+	*x = ReplyFailed{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReplyFailed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReplyFailed) ProtoMessage() {}
+
+func (x *ReplyFailed) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReplyFailed.ProtoReflect.Descriptor instead.
+func (*ReplyFailed) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+}
+
+func (x *ReplyFailed) GetDeleted() bool {
+	if x != nil {
+		return x.Deleted
+	}
+	return false
+}
+
+func (x *ReplyFailed) GetUnansweredSince() int64 {
+	if x != nil {
+		return x.UnansweredSince
+	}
+	return 0
+}
+
+func (x *ReplyFailed) GetReplyUntil() int64 {
+	if x != nil {
+		return x.ReplyUntil
+	}
+	return 0
+}
+
+func (x *ReplyFailed) GetReturned() *MailRange {
+	if x != nil {
+		return x.Returned
+	}
+	return nil
+}
+
 // Banned is both the command and its event, whose actor is the agent.
 type Banned struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8517,7 +8605,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8529,7 +8617,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8542,7 +8630,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -8585,7 +8673,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8597,7 +8685,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8610,7 +8698,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -8650,7 +8738,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8662,7 +8750,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8675,7 +8763,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -8695,7 +8783,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8707,7 +8795,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8720,7 +8808,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -8763,7 +8851,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8775,7 +8863,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8788,7 +8876,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -8967,6 +9055,7 @@ type Event struct {
 	//	*Event_KindSet
 	//	*Event_MailPlanned
 	//	*Event_Mail
+	//	*Event_ReplyFailed
 	//	*Event_Delivery
 	//	*Event_OriginalKept
 	//	*Event_Linked
@@ -8985,7 +9074,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8997,7 +9086,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9010,7 +9099,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -9479,6 +9568,15 @@ func (x *Event) GetMail() *Mail {
 	return nil
 }
 
+func (x *Event) GetReplyFailed() *ReplyFailed {
+	if x != nil {
+		if x, ok := x.Body.(*Event_ReplyFailed); ok {
+			return x.ReplyFailed
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetDelivery() *Delivery {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Delivery); ok {
@@ -9794,6 +9892,10 @@ type Event_Mail struct {
 	Mail *Mail `protobuf:"bytes,121,opt,name=mail,proto3,oneof"`
 }
 
+type Event_ReplyFailed struct {
+	ReplyFailed *ReplyFailed `protobuf:"bytes,2506,opt,name=reply_failed,json=replyFailed,proto3,oneof"`
+}
+
 type Event_Delivery struct {
 	Delivery *Delivery `protobuf:"bytes,1080,opt,name=delivery,proto3,oneof"`
 }
@@ -9943,6 +10045,8 @@ func (*Event_MailPlanned) isEvent_Body() {}
 
 func (*Event_Mail) isEvent_Body() {}
 
+func (*Event_ReplyFailed) isEvent_Body() {}
+
 func (*Event_Delivery) isEvent_Body() {}
 
 func (*Event_OriginalKept) isEvent_Body() {}
@@ -9979,7 +10083,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9991,7 +10095,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10004,7 +10108,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -10053,7 +10157,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10065,7 +10169,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10078,7 +10182,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -10121,7 +10225,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10133,7 +10237,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10146,7 +10250,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *BotState) GetId() []byte {
@@ -10281,7 +10385,7 @@ type ToolExcerpt struct {
 
 func (x *ToolExcerpt) Reset() {
 	*x = ToolExcerpt{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10293,7 +10397,7 @@ func (x *ToolExcerpt) String() string {
 func (*ToolExcerpt) ProtoMessage() {}
 
 func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10306,7 +10410,7 @@ func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolExcerpt.ProtoReflect.Descriptor instead.
 func (*ToolExcerpt) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ToolExcerpt) GetStep() *ToolStep {
@@ -10358,7 +10462,7 @@ type ToolStep struct {
 
 func (x *ToolStep) Reset() {
 	*x = ToolStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10370,7 +10474,7 @@ func (x *ToolStep) String() string {
 func (*ToolStep) ProtoMessage() {}
 
 func (x *ToolStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10383,7 +10487,7 @@ func (x *ToolStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
 func (*ToolStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ToolStep) GetCall() uint64 {
@@ -10468,7 +10572,7 @@ type SentChange struct {
 
 func (x *SentChange) Reset() {
 	*x = SentChange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10480,7 +10584,7 @@ func (x *SentChange) String() string {
 func (*SentChange) ProtoMessage() {}
 
 func (x *SentChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10493,7 +10597,7 @@ func (x *SentChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SentChange.ProtoReflect.Descriptor instead.
 func (*SentChange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *SentChange) GetFingerprint() []byte {
@@ -10528,7 +10632,7 @@ type ModelReasoning struct {
 
 func (x *ModelReasoning) Reset() {
 	*x = ModelReasoning{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10540,7 +10644,7 @@ func (x *ModelReasoning) String() string {
 func (*ModelReasoning) ProtoMessage() {}
 
 func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10553,7 +10657,7 @@ func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModelReasoning.ProtoReflect.Descriptor instead.
 func (*ModelReasoning) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ModelReasoning) GetText() string {
@@ -10589,7 +10693,7 @@ type ToolCall struct {
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10601,7 +10705,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10614,7 +10718,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10702,7 +10806,7 @@ type CallTool struct {
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10714,7 +10818,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10727,7 +10831,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -10786,7 +10890,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10798,7 +10902,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10811,7 +10915,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -10860,7 +10964,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10872,7 +10976,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10885,7 +10989,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -10915,7 +11019,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10927,7 +11031,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10940,7 +11044,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -10982,7 +11086,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10994,7 +11098,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11007,7 +11111,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -11039,7 +11143,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11051,7 +11155,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11064,7 +11168,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Verification) GetEmail() string {
@@ -11121,7 +11225,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11133,7 +11237,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11146,7 +11250,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -11179,7 +11283,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11191,7 +11295,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11204,7 +11308,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -11229,7 +11333,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11241,7 +11345,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11254,7 +11358,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -11313,7 +11417,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11325,7 +11429,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11338,7 +11442,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -11389,7 +11493,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11401,7 +11505,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11414,7 +11518,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -11455,7 +11559,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11467,7 +11571,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11480,7 +11584,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -11532,7 +11636,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11544,7 +11648,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11557,7 +11661,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Started) GetContact() []byte {
@@ -11764,7 +11868,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11776,7 +11880,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11789,7 +11893,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -11838,7 +11942,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11850,7 +11954,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11863,7 +11967,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -11890,7 +11994,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11902,7 +12006,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11915,7 +12019,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -11935,7 +12039,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11947,7 +12051,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11960,7 +12064,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -12006,6 +12110,7 @@ type Posted struct {
 	People           *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                              // since cluster version 4
 	Side             *Side                  `protobuf:"bytes,2400,opt,name=side,proto3" json:"side,omitempty"`                                                 // of a note that is an e-mail to or from a third party. Since cluster version 6
 	Tool             *ToolStep              `protobuf:"bytes,2600,opt,name=tool,proto3" json:"tool,omitempty"`                                                 // of a note. Since cluster version 6
+	Reply            bool                   `protobuf:"varint,2801,opt,name=reply,proto3" json:"reply,omitempty"`                                              // an agent, a program or a bot has written it to the customer. Since cluster version 8
 	Reasoning        *ModelReasoning        `protobuf:"bytes,2700,opt,name=reasoning,proto3" json:"reasoning,omitempty"`                                       // of the first step of a call. Since cluster version 7
 	Verification     *VerificationStep      `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                                 // of the assistant's message or note. Since cluster version 6
 	SilentUntil      int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"`                // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
@@ -12016,7 +12121,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12028,7 +12133,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12041,7 +12146,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Posted) GetText() string {
@@ -12282,6 +12387,13 @@ func (x *Posted) GetTool() *ToolStep {
 	return nil
 }
 
+func (x *Posted) GetReply() bool {
+	if x != nil {
+		return x.Reply
+	}
+	return false
+}
+
 func (x *Posted) GetReasoning() *ModelReasoning {
 	if x != nil {
 		return x.Reasoning
@@ -12326,7 +12438,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12338,7 +12450,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12351,7 +12463,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -12420,7 +12532,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12432,7 +12544,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12445,7 +12557,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -12474,7 +12586,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12486,7 +12598,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12499,7 +12611,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Offered) GetR() []byte {
@@ -12541,7 +12653,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12553,7 +12665,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12566,7 +12678,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -12606,7 +12718,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12618,7 +12730,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12631,7 +12743,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -12706,7 +12818,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12718,7 +12830,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12731,7 +12843,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -12800,7 +12912,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12812,7 +12924,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12825,7 +12937,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -12857,7 +12969,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12869,7 +12981,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12882,7 +12994,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -12950,7 +13062,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12962,7 +13074,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12975,7 +13087,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -13047,7 +13159,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13059,7 +13171,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13072,7 +13184,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -13121,7 +13233,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13133,7 +13245,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13146,7 +13258,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -13179,7 +13291,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13191,7 +13303,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13204,7 +13316,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -13225,7 +13337,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13237,7 +13349,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13250,7 +13362,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -13282,7 +13394,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13294,7 +13406,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13307,7 +13419,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 type Rated struct {
@@ -13320,7 +13432,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13332,7 +13444,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13345,7 +13457,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -13375,7 +13487,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13387,7 +13499,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13400,7 +13512,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -13448,7 +13560,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13460,7 +13572,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13473,7 +13585,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -13541,7 +13653,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13553,7 +13665,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13566,7 +13678,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -13585,7 +13697,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13597,7 +13709,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13610,7 +13722,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -13630,7 +13742,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13642,7 +13754,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13655,7 +13767,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -13680,7 +13792,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13692,7 +13804,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13705,7 +13817,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 type StatusSet struct {
@@ -13720,7 +13832,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13732,7 +13844,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13745,7 +13857,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -13785,7 +13897,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13797,7 +13909,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13810,7 +13922,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -13831,7 +13943,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13843,7 +13955,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13856,7 +13968,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -13884,7 +13996,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13896,7 +14008,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13909,7 +14021,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Muted) GetOff() bool {
@@ -13937,13 +14049,14 @@ type MessageRef struct {
 	Files         [][]byte               `protobuf:"bytes,5,rep,name=files,proto3" json:"files,omitempty"`                                 // hashes of its attachments that no other message has
 	WithSubject   bool                   `protobuf:"varint,6,opt,name=with_subject,json=withSubject,proto3" json:"with_subject,omitempty"` // the subject repeats what is deleted or masked, and is removed too. Since cluster version 5
 	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                               // of an e-mail to a third party: its side conversation, whose subject is masked too
+	Unarrived     bool                   `protobuf:"varint,2401,opt,name=unarrived,proto3" json:"unarrived,omitempty"`                     // of a deletion: it is a reply of the present answer, and has not arrived. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13955,7 +14068,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13968,7 +14081,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -14020,6 +14133,13 @@ func (x *MessageRef) GetSide() uint32 {
 	return 0
 }
 
+func (x *MessageRef) GetUnarrived() bool {
+	if x != nil {
+		return x.Unarrived
+	}
+	return false
+}
+
 // Redaction masks parts of a stored message. It is both the command and its event, and contains no text.
 type Redaction struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -14034,7 +14154,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14046,7 +14166,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14059,7 +14179,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -14109,7 +14229,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14121,7 +14241,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14134,7 +14254,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -14168,7 +14288,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14180,7 +14300,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14193,7 +14313,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -14228,7 +14348,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14240,7 +14360,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14253,7 +14373,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -14332,7 +14452,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14344,7 +14464,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14357,7 +14477,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -14405,7 +14525,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14417,7 +14537,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14430,7 +14550,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -14450,7 +14570,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14462,7 +14582,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14475,7 +14595,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Joined) GetR() []byte {
@@ -14503,7 +14623,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14515,7 +14635,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14528,7 +14648,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Left) GetR() []byte {
@@ -14561,7 +14681,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14573,7 +14693,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14586,7 +14706,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -14605,7 +14725,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14617,7 +14737,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14630,7 +14750,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -14650,7 +14770,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14662,7 +14782,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14675,7 +14795,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -14772,6 +14892,7 @@ type View struct {
 	Sides             []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`
 	SideTicket        []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`
 	ReopenedForSide   bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"`
+	ReplyFailed       bool                   `protobuf:"varint,2702,opt,name=reply_failed,json=replyFailed,proto3" json:"reply_failed,omitempty"`  // as in State
 	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                            // a human agent has written publicly
 	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                     // times of the customer's messages without a reply, oldest first, at most 50
 	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`      // when it was last reopened after it was resolved; 0 = never
@@ -14785,7 +14906,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14797,7 +14918,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14810,7 +14931,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *View) GetId() []byte {
@@ -15352,6 +15473,13 @@ func (x *View) GetReopenedForSide() bool {
 	return false
 }
 
+func (x *View) GetReplyFailed() bool {
+	if x != nil {
+		return x.ReplyFailed
+	}
+	return false
+}
+
 func (x *View) GetAnswered() bool {
 	if x != nil {
 		return x.Answered
@@ -15491,27 +15619,35 @@ type State struct {
 	Sides              []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`                                               // side conversations, oldest first
 	SideTicket         []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`                   // the ticket in which they continue after the conversation has closed
 	ReopenedForSide    bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"` // a third party has reopened it after its resolution, and the customer has not written since
-	WokenBy            WokenBy                `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`  // until an agent has it, or the customer writes
-	Awaiting           []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                  // as in View
-	ReopenedAt         int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                   // after it was resolved
-	QueueByRule        bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
-	ReplyUntil         int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
-	UnattendedN        uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
-	UnreadAt           int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
-	UnreadPub          uint64                 `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
-	SilentUntil        int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
-	Reminded           bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
-	DeletedAt          int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
-	ErasedAt           int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
-	Targets            *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
-	RuleState          *RuleState             `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// The answer is the replies since the customer's last message or the last failure.
+	AnswerSince       int64      `protobuf:"varint,2703,opt,name=answer_since,json=answerSince,proto3" json:"answer_since,omitempty"`                   // since when the customer had waited for it
+	AnswerAfter       uint64     `protobuf:"varint,2704,opt,name=answer_after,json=answerAfter,proto3" json:"answer_after,omitempty"`                   // the public number before its first reply
+	AnswerUpto        uint64     `protobuf:"varint,2705,opt,name=answer_upto,json=answerUpto,proto3" json:"answer_upto,omitempty"`                      // the public number of its last reply
+	AnswerReplies     uint32     `protobuf:"varint,2706,opt,name=answer_replies,json=answerReplies,proto3" json:"answer_replies,omitempty"`             // its replies, without those that were deleted before they arrived
+	ReplyFailed       bool       `protobuf:"varint,2702,opt,name=reply_failed,json=replyFailed,proto3" json:"reply_failed,omitempty"`                   // the customer is unanswered only because the answer has not arrived
+	AnswerAt          int64      `protobuf:"varint,2708,opt,name=answer_at,json=answerAt,proto3" json:"answer_at,omitempty"`                            // the time of its last reply
+	DeletedUnfinished bool       `protobuf:"varint,2707,opt,name=deleted_unfinished,json=deletedUnfinished,proto3" json:"deleted_unfinished,omitempty"` // as unfinished in Delete
+	WokenBy           WokenBy    `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`      // until an agent has it, or the customer writes
+	Awaiting          []int64    `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                      // as in View
+	ReopenedAt        int64      `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                       // after it was resolved
+	QueueByRule       bool       `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
+	ReplyUntil        int64      `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
+	UnattendedN       uint64     `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	UnreadAt          int64      `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
+	UnreadPub         uint64     `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
+	SilentUntil       int64      `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
+	Reminded          bool       `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
+	DeletedAt         int64      `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
+	ErasedAt          int64      `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
+	Targets           *Targets   `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
+	RuleState         *RuleState `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15523,7 +15659,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15536,7 +15672,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -16134,6 +16270,55 @@ func (x *State) GetReopenedForSide() bool {
 	return false
 }
 
+func (x *State) GetAnswerSince() int64 {
+	if x != nil {
+		return x.AnswerSince
+	}
+	return 0
+}
+
+func (x *State) GetAnswerAfter() uint64 {
+	if x != nil {
+		return x.AnswerAfter
+	}
+	return 0
+}
+
+func (x *State) GetAnswerUpto() uint64 {
+	if x != nil {
+		return x.AnswerUpto
+	}
+	return 0
+}
+
+func (x *State) GetAnswerReplies() uint32 {
+	if x != nil {
+		return x.AnswerReplies
+	}
+	return 0
+}
+
+func (x *State) GetReplyFailed() bool {
+	if x != nil {
+		return x.ReplyFailed
+	}
+	return false
+}
+
+func (x *State) GetAnswerAt() int64 {
+	if x != nil {
+		return x.AnswerAt
+	}
+	return 0
+}
+
+func (x *State) GetDeletedUnfinished() bool {
+	if x != nil {
+		return x.DeletedUnfinished
+	}
+	return false
+}
+
 func (x *State) GetWokenBy() WokenBy {
 	if x != nil {
 		return x.WokenBy
@@ -16253,7 +16438,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16265,7 +16450,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16278,7 +16463,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -16376,7 +16561,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16388,7 +16573,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16401,7 +16586,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16960,8 +17145,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\freply_to_seq\x18\x92\t \x01(\x04R\n" +
 	"replyToSeq\"\b\n" +
 	"\x06Reopen\"\x05\n" +
-	"\x03End\"\b\n" +
-	"\x06Delete\"\t\n" +
+	"\x03End\"(\n" +
+	"\x06Delete\x12\x1e\n" +
+	"\n" +
+	"unfinished\x18\x01 \x01(\bR\n" +
+	"unfinished\"\t\n" +
 	"\aRestore\"0\n" +
 	"\x05Erase\x12'\n" +
 	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"\x95\x01\n" +
@@ -17007,12 +17195,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bAnnounce\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
-	"\aattempt\x18\x03 \x01(\fR\aattempt\"\x96\x01\n" +
+	"\aattempt\x18\x03 \x01(\fR\aattempt\"\xb5\x01\n" +
 	"\n" +
 	"MailFailed\x12\x14\n" +
 	"\x02to\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x02to\x12\x1c\n" +
 	"\x06detail\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x06detail\x12\x13\n" +
-	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x17\n" +
+	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x1d\n" +
+	"\tcomplaint\x18\xe2\x12 \x01(\bR\tcomplaint\x12\x17\n" +
 	"\x06rating\x18\x86\x12 \x01(\bR\x06rating\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
 	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\xf6\x02\n" +
@@ -17032,7 +17221,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x15\n" +
 	"\x05again\x18\x88\x04 \x01(\bR\x05again\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
-	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"j\n" +
+	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\xa7\x01\n" +
+	"\vReplyFailed\x12\x18\n" +
+	"\adeleted\x18\x01 \x01(\bR\adeleted\x12)\n" +
+	"\x10unanswered_since\x18\x02 \x01(\x03R\x0funansweredSince\x12\x1f\n" +
+	"\vreply_until\x18\x03 \x01(\x03R\n" +
+	"replyUntil\x122\n" +
+	"\breturned\x18\x04 \x01(\v2\x16.parley.conv.MailRangeR\breturned\"j\n" +
 	"\x06Banned\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06lifted\x18\x02 \x01(\bR\x06lifted\x12\x14\n" +
@@ -17069,7 +17264,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
 	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\x12(\n" +
 	"\x0fwants_reference\x18\xf0\x15 \x01(\bR\x0ewantsReference\x12-\n" +
-	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xc5S\n" +
+	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xfdT\n" +
 	"\x05Event\x12\xa3\x01\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedBq\x8a\xb5\x18m\x12\x1bThe conversation has begun.8\x01J\x14conversation.startedZ4A conversation has begun. Its first message follows.h\x01H\x00R\astarted\x12\xc6\x02\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedB\x96\x02\x8a\xb5\x18\x91\x02\x12aA message, or for agents also a note. The text of a deleted one is empty, except for supervisors.\x1a\amessage8\x01B\a!b.NoteJ\x0fmessage.createdR\x17b.Permits(conv.Hooking)Z]A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request.h\x02r\amessager\x04noteH\x00R\x06posted\x12~\n" +
@@ -17140,7 +17335,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06banned\x18G \x01(\v2\x13.parley.conv.BannedB\x8c\x01\x8a\xb5\x18\x87\x01\b\x03\x12<The customer was banned, or with `lifted` the ban has ended.J\x13conversation.bannedZ.Its customer was banned, or the ban has ended.h\x17H\x00R\x06banned\x12\xff\x01\n" +
 	"\bkind_set\x18n \x01(\v2\x14.parley.conv.KindSetB\xcb\x01\x8a\xb5\x18\xc6\x01\b\x03\x12WThe conversation has become a ticket, which is answered by e-mail, or a live one again.\"\rpublicKindSet8\x01J\x15conversation.kind_setZ5It has become a ticket, or a live conversation again.h\x13r\bkind_setH\x00R\akindSet\x12\x92\x01\n" +
 	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedBS\x8a\xb5\x18O\b\x03\x12KUnread replies will be sent by e-mail at `until`. Without it they will not.H\x00R\vmailPlanned\x12\xad\x01\n" +
-	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x83\x01\x8a\xb5\x18\x7f\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\fb.ByCustomerH\x00R\x04mail\x12\xb1\x02\n" +
+	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x83\x01\x8a\xb5\x18\x7f\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\fb.ByCustomerH\x00R\x04mail\x12\xb5\x01\n" +
+	"\freply_failed\x18\xca\x13 \x01(\v2\x18.parley.conv.ReplyFailedBu\x8a\xb5\x18q\b\b\x12mA reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened.H\x00R\vreplyFailed\x12\xb1\x02\n" +
 	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryB\xfa\x01\x8a\xb5\x18\xf5\x01\b\x04\x12SA reply in a messaging channel has another state. Without this event it is pending.J\x10message.deliveryR\f!b.OnlyClaimZzA reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again.h\x05H\x00R\bdelivery\x12\xa5\x01\n" +
 	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalBf\x8a\xb5\x18b\b\x04\x12^The e-mail that has become these messages is stored as it arrived. `original_mail` returns it.H\x00R\foriginalKept\x12\x95\x01\n" +
 	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkBh\x8a\xb5\x18d\b\x03\x12XA ticket was created from the conversation, or a linked conversation has another status.\"\x06linkedH\x00R\x06linked\x121\n" +
@@ -17346,7 +17542,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\x81\v\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\x98\v\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -17385,7 +17581,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12&\n" +
 	"\x04side\x18\xe0\x12 \x01(\v2\x11.parley.conv.SideR\x04side\x12*\n" +
-	"\x04tool\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolStepR\x04tool\x12:\n" +
+	"\x04tool\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolStepR\x04tool\x12\x15\n" +
+	"\x05reply\x18\xf1\x15 \x01(\bR\x05reply\x12:\n" +
 	"\treasoning\x18\x8c\x15 \x01(\v2\x1b.parley.conv.ModelReasoningR\treasoning\x12B\n" +
 	"\fverification\x18\xa9\x14 \x01(\v2\x1d.parley.conv.VerificationStepR\fverification\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\x124\n" +
@@ -17522,7 +17719,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"4\n" +
 	"\x05Muted\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\x12\x19\n" +
-	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"\xa4\x01\n" +
+	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"\xc3\x01\n" +
 	"\n" +
 	"MessageRef\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
@@ -17531,7 +17728,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
 	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\x12!\n" +
 	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\x12\x13\n" +
-	"\x04side\x18\xe0\x12 \x01(\rR\x04side\"\xcb\x01\n" +
+	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x1d\n" +
+	"\tunarrived\x18\xe1\x12 \x01(\bR\tunarrived\"\xcb\x01\n" +
 	"\tRedaction\x121\n" +
 	"\amessage\x18\x01 \x01(\v2\x17.parley.conv.MessageRefR\amessage\x12.\n" +
 	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\x12\x1a\n" +
@@ -17587,7 +17785,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xc5\x17\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xe9\x17\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -17676,7 +17874,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05sides\x18\xe1\x12 \x03(\v2\x17.parley.conv.SideThreadR\x05sides\x12 \n" +
 	"\vside_ticket\x18\xe2\x12 \x01(\fR\n" +
 	"sideTicket\x12+\n" +
-	"\x11reopened_for_side\x18\xe3\x12 \x01(\bR\x0freopenedForSide\x12\x1b\n" +
+	"\x11reopened_for_side\x18\xe3\x12 \x01(\bR\x0freopenedForSide\x12\"\n" +
+	"\freply_failed\x18\x8e\x15 \x01(\bR\vreplyFailed\x12\x1b\n" +
 	"\banswered\x18\xa0\x01 \x01(\bR\banswered\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
@@ -17685,7 +17884,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xbe\x1b\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xc2\x1d\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -17786,7 +17985,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05sides\x18\xe1\x12 \x03(\v2\x17.parley.conv.SideThreadR\x05sides\x12 \n" +
 	"\vside_ticket\x18\xe2\x12 \x01(\fR\n" +
 	"sideTicket\x12+\n" +
-	"\x11reopened_for_side\x18\xe3\x12 \x01(\bR\x0freopenedForSide\x120\n" +
+	"\x11reopened_for_side\x18\xe3\x12 \x01(\bR\x0freopenedForSide\x12\"\n" +
+	"\fanswer_since\x18\x8f\x15 \x01(\x03R\vanswerSince\x12\"\n" +
+	"\fanswer_after\x18\x90\x15 \x01(\x04R\vanswerAfter\x12 \n" +
+	"\vanswer_upto\x18\x91\x15 \x01(\x04R\n" +
+	"answerUpto\x12&\n" +
+	"\x0eanswer_replies\x18\x92\x15 \x01(\rR\ranswerReplies\x12\"\n" +
+	"\freply_failed\x18\x8e\x15 \x01(\bR\vreplyFailed\x12\x1c\n" +
+	"\tanswer_at\x18\x94\x15 \x01(\x03R\banswerAt\x12.\n" +
+	"\x12deleted_unfinished\x18\x93\x15 \x01(\bR\x11deletedUnfinished\x120\n" +
 	"\bwoken_by\x18\xe4\x12 \x01(\x0e2\x14.parley.conv.WokenByR\awokenBy\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
@@ -17972,11 +18179,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fTicketOrigin\x12\x17\n" +
 	"\x13TICKET_ORIGIN_UNSET\x10\x00\x12\x19\n" +
 	"\x15TICKET_ORIGIN_ENTERED\x10\x01\x12\x1b\n" +
-	"\x17TICKET_ORIGIN_DELEGATED\x10\x02*J\n" +
+	"\x17TICKET_ORIGIN_DELEGATED\x10\x02*e\n" +
 	"\aWokenBy\x12\x12\n" +
 	"\x0eWOKEN_BY_UNSET\x10\x00\x12\x17\n" +
 	"\x13WOKEN_BY_SIDE_REPLY\x10\x01\x12\x12\n" +
-	"\x0eWOKEN_BY_MERGE\x10\x02B\x18Z\x16parley/engine/msg/convb\x06proto3"
+	"\x0eWOKEN_BY_MERGE\x10\x02\x12\x19\n" +
+	"\x15WOKEN_BY_FAILED_REPLY\x10\x03B\x18Z\x16parley/engine/msg/convb\x06proto3"
 
 var (
 	file_engine_msg_conv_conv_proto_rawDescOnce sync.Once
@@ -17991,7 +18199,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 154)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 155)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -18099,90 +18307,91 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Announce)(nil),             // 103: parley.conv.Announce
 	(*MailFailed)(nil),           // 104: parley.conv.MailFailed
 	(*Mail)(nil),                 // 105: parley.conv.Mail
-	(*Banned)(nil),               // 106: parley.conv.Banned
-	(*Rate)(nil),                 // 107: parley.conv.Rate
-	(*Connected)(nil),            // 108: parley.conv.Connected
-	(*Disconnected)(nil),         // 109: parley.conv.Disconnected
-	(*Reply)(nil),                // 110: parley.conv.Reply
-	(*Event)(nil),                // 111: parley.conv.Event
-	(*BotAssigned)(nil),          // 112: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 113: parley.conv.HandedOver
-	(*BotState)(nil),             // 114: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 115: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 116: parley.conv.ToolStep
-	(*SentChange)(nil),           // 117: parley.conv.SentChange
-	(*ModelReasoning)(nil),       // 118: parley.conv.ModelReasoning
-	(*ToolCall)(nil),             // 119: parley.conv.ToolCall
-	(*CallTool)(nil),             // 120: parley.conv.CallTool
-	(*ToolResult)(nil),           // 121: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 122: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 123: parley.conv.Verify
-	(*VerificationStep)(nil),     // 124: parley.conv.VerificationStep
-	(*Verification)(nil),         // 125: parley.conv.Verification
-	(*RuleTimer)(nil),            // 126: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 127: parley.conv.RuleActed
-	(*RuleState)(nil),            // 128: parley.conv.RuleState
-	(*Clock)(nil),                // 129: parley.conv.Clock
-	(*Targets)(nil),              // 130: parley.conv.Targets
-	(*TargetsSet)(nil),           // 131: parley.conv.TargetsSet
-	(*Started)(nil),              // 132: parley.conv.Started
-	(*KindSet)(nil),              // 133: parley.conv.KindSet
-	(*Unattended)(nil),           // 134: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 135: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 136: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 137: parley.conv.Posted
-	(*Queued)(nil),               // 138: parley.conv.Queued
-	(*Overflow)(nil),             // 139: parley.conv.Overflow
-	(*Offered)(nil),              // 140: parley.conv.Offered
-	(*OfferEnded)(nil),           // 141: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 142: parley.conv.Assigned
-	(*Seeking)(nil),              // 143: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 144: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 145: parley.conv.Resolved
-	(*Reopened)(nil),             // 146: parley.conv.Reopened
-	(*Closed)(nil),               // 147: parley.conv.Closed
-	(*Unassigned)(nil),           // 148: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 149: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 150: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 151: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 152: parley.conv.Rated
-	(*RatingRequest)(nil),        // 153: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 154: parley.conv.RatingState
-	(*NotHeld)(nil),              // 155: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 156: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 157: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 158: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 159: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 160: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 161: parley.conv.ActionRefused
-	(*Muted)(nil),                // 162: parley.conv.Muted
-	(*MessageRef)(nil),           // 163: parley.conv.MessageRef
-	(*Redaction)(nil),            // 164: parley.conv.Redaction
-	(*TextRange)(nil),            // 165: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 166: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 167: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 168: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 169: parley.conv.MailPlanned
-	(*Joined)(nil),               // 170: parley.conv.Joined
-	(*Left)(nil),                 // 171: parley.conv.Left
-	(*Transferred)(nil),          // 172: parley.conv.Transferred
-	(*Marks)(nil),                // 173: parley.conv.Marks
-	(*Mark)(nil),                 // 174: parley.conv.Mark
-	(*View)(nil),                 // 175: parley.conv.View
-	(*State)(nil),                // 176: parley.conv.State
-	(*MailLedger)(nil),           // 177: parley.conv.MailLedger
-	(*MailRange)(nil),            // 178: parley.conv.MailRange
-	nil,                          // 179: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 180: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 181: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 182: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 183: parley.event.Actor
-	(*centre.Value)(nil),         // 184: parley.centre.Value
-	(centre.Style)(0),            // 185: parley.centre.Style
-	(*act.Action)(nil),           // 186: parley.act.Action
+	(*ReplyFailed)(nil),          // 106: parley.conv.ReplyFailed
+	(*Banned)(nil),               // 107: parley.conv.Banned
+	(*Rate)(nil),                 // 108: parley.conv.Rate
+	(*Connected)(nil),            // 109: parley.conv.Connected
+	(*Disconnected)(nil),         // 110: parley.conv.Disconnected
+	(*Reply)(nil),                // 111: parley.conv.Reply
+	(*Event)(nil),                // 112: parley.conv.Event
+	(*BotAssigned)(nil),          // 113: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 114: parley.conv.HandedOver
+	(*BotState)(nil),             // 115: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 116: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 117: parley.conv.ToolStep
+	(*SentChange)(nil),           // 118: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 119: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 120: parley.conv.ToolCall
+	(*CallTool)(nil),             // 121: parley.conv.CallTool
+	(*ToolResult)(nil),           // 122: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 123: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 124: parley.conv.Verify
+	(*VerificationStep)(nil),     // 125: parley.conv.VerificationStep
+	(*Verification)(nil),         // 126: parley.conv.Verification
+	(*RuleTimer)(nil),            // 127: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 128: parley.conv.RuleActed
+	(*RuleState)(nil),            // 129: parley.conv.RuleState
+	(*Clock)(nil),                // 130: parley.conv.Clock
+	(*Targets)(nil),              // 131: parley.conv.Targets
+	(*TargetsSet)(nil),           // 132: parley.conv.TargetsSet
+	(*Started)(nil),              // 133: parley.conv.Started
+	(*KindSet)(nil),              // 134: parley.conv.KindSet
+	(*Unattended)(nil),           // 135: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 136: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 137: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 138: parley.conv.Posted
+	(*Queued)(nil),               // 139: parley.conv.Queued
+	(*Overflow)(nil),             // 140: parley.conv.Overflow
+	(*Offered)(nil),              // 141: parley.conv.Offered
+	(*OfferEnded)(nil),           // 142: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 143: parley.conv.Assigned
+	(*Seeking)(nil),              // 144: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 145: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 146: parley.conv.Resolved
+	(*Reopened)(nil),             // 147: parley.conv.Reopened
+	(*Closed)(nil),               // 148: parley.conv.Closed
+	(*Unassigned)(nil),           // 149: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 150: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 151: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 152: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 153: parley.conv.Rated
+	(*RatingRequest)(nil),        // 154: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 155: parley.conv.RatingState
+	(*NotHeld)(nil),              // 156: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 157: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 158: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 159: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 160: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 161: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 162: parley.conv.ActionRefused
+	(*Muted)(nil),                // 163: parley.conv.Muted
+	(*MessageRef)(nil),           // 164: parley.conv.MessageRef
+	(*Redaction)(nil),            // 165: parley.conv.Redaction
+	(*TextRange)(nil),            // 166: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 167: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 168: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 169: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 170: parley.conv.MailPlanned
+	(*Joined)(nil),               // 171: parley.conv.Joined
+	(*Left)(nil),                 // 172: parley.conv.Left
+	(*Transferred)(nil),          // 173: parley.conv.Transferred
+	(*Marks)(nil),                // 174: parley.conv.Marks
+	(*Mark)(nil),                 // 175: parley.conv.Mark
+	(*View)(nil),                 // 176: parley.conv.View
+	(*State)(nil),                // 177: parley.conv.State
+	(*MailLedger)(nil),           // 178: parley.conv.MailLedger
+	(*MailRange)(nil),            // 179: parley.conv.MailRange
+	nil,                          // 180: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 181: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 182: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 183: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 184: parley.event.Actor
+	(*centre.Value)(nil),         // 185: parley.centre.Value
+	(centre.Style)(0),            // 186: parley.centre.Style
+	(*act.Action)(nil),           // 187: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	180, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	181, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	29,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	36,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	31,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
@@ -18198,19 +18407,19 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	86,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
 	91,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
 	92,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	107, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	153, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	108, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	109, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	108, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	154, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	109, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	110, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	82,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	83,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	181, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	182, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	182, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	183, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	93,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	94,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	120, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	123, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	122, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	121, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	124, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	123, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
 	97,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
 	98,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
 	75,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
@@ -18219,9 +18428,9 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	95,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
 	96,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	55,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	163, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	164, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	106, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	164, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	165, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	107, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	53,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
 	101, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
 	104, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
@@ -18252,45 +18461,45 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	90,  // 67: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
 	37,  // 68: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	35,  // 69: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	132, // 70: parley.conv.Import.started:type_name -> parley.conv.Started
+	133, // 70: parley.conv.Import.started:type_name -> parley.conv.Started
 	32,  // 71: parley.conv.Import.events:type_name -> parley.conv.PastEvent
 	33,  // 72: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
 	47,  // 73: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	183, // 74: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	111, // 75: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	184, // 76: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	152, // 77: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	180, // 78: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	185, // 79: parley.conv.Start.style:type_name -> parley.centre.Style
+	184, // 74: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	112, // 75: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	185, // 76: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	153, // 77: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	181, // 78: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	186, // 79: parley.conv.Start.style:type_name -> parley.centre.Style
 	57,  // 80: parley.conv.Start.message:type_name -> parley.conv.Post
-	184, // 81: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	185, // 81: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 82: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	39,  // 83: parley.conv.Start.created:type_name -> parley.conv.Creation
-	184, // 84: parley.conv.Start.form:type_name -> parley.centre.Value
-	184, // 85: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	184, // 86: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	185, // 84: parley.conv.Start.form:type_name -> parley.centre.Value
+	185, // 85: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	185, // 86: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 87: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
 	40,  // 88: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 89: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 90: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 91: parley.conv.Link.status:type_name -> parley.conv.Status
-	159, // 92: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	145, // 93: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	160, // 92: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	146, // 93: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
 	46,  // 94: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
 	44,  // 95: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	184, // 96: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
-	129, // 97: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	129, // 98: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	185, // 96: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
+	130, // 97: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	130, // 98: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
 	46,  // 99: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
 	57,  // 100: parley.conv.Relay.message:type_name -> parley.conv.Post
 	50,  // 101: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
 	44,  // 102: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	137, // 103: parley.conv.Show.reference:type_name -> parley.conv.Posted
+	138, // 103: parley.conv.Show.reference:type_name -> parley.conv.Posted
 	58,  // 104: parley.conv.Show.quotation:type_name -> parley.conv.Addition
 	52,  // 105: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
 	57,  // 106: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	184, // 107: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	184, // 108: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	185, // 107: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	185, // 108: parley.conv.Ticket.form:type_name -> parley.centre.Value
 	56,  // 109: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	56,  // 110: parley.conv.SetContact.taken:type_name -> parley.conv.Record
 	26,  // 111: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
@@ -18318,196 +18527,198 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	57,  // 133: parley.conv.SideReply.message:type_name -> parley.conv.Post
 	70,  // 134: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
 	57,  // 135: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	186, // 136: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	161, // 137: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	187, // 136: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	162, // 137: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 138: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	184, // 139: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
-	184, // 140: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
+	185, // 139: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
+	185, // 140: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
 	0,   // 141: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	180, // 142: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	181, // 142: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	11,  // 143: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	12,  // 144: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	186, // 145: parley.conv.Reply.action:type_name -> parley.act.Action
-	46,  // 146: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	132, // 147: parley.conv.Event.started:type_name -> parley.conv.Started
-	137, // 148: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	142, // 149: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	148, // 150: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	112, // 151: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	113, // 152: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	145, // 153: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	146, // 154: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	147, // 155: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	152, // 156: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	153, // 157: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	138, // 158: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	140, // 159: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	141, // 160: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	143, // 161: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	144, // 162: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	149, // 163: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	150, // 164: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	151, // 165: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	55,  // 166: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	156, // 167: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	157, // 168: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	158, // 169: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	181, // 170: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	182, // 171: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	159, // 172: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	160, // 173: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	99,  // 174: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	161, // 175: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	127, // 176: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	126, // 177: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	37,  // 178: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	131, // 179: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	163, // 180: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	164, // 181: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	162, // 182: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	87,  // 183: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	88,  // 184: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	89,  // 185: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	167, // 186: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	134, // 187: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	168, // 188: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	170, // 189: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	171, // 190: parley.conv.Event.left:type_name -> parley.conv.Left
-	172, // 191: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	47,  // 192: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 193: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	106, // 194: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	133, // 195: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	169, // 196: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	105, // 197: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	63,  // 198: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 199: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 200: parley.conv.Event.linked:type_name -> parley.conv.Link
-	155, // 201: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	166, // 202: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	136, // 203: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	135, // 204: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 205: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 206: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	46,  // 207: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	51,  // 208: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	13,  // 209: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 210: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	115, // 211: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	116, // 212: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 213: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 214: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 215: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	118, // 216: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 217: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 218: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 219: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	126, // 220: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	184, // 221: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 222: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 223: parley.conv.Clock.result:type_name -> parley.conv.Result
-	129, // 224: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	129, // 225: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	130, // 226: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	129, // 227: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	185, // 228: parley.conv.Started.style:type_name -> parley.centre.Style
-	154, // 229: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 230: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 231: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 232: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 233: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 234: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	185, // 235: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 236: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	59,  // 237: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	60,  // 238: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	50,  // 239: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	52,  // 240: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	61,  // 241: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	67,  // 242: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	68,  // 243: parley.conv.Posted.side:type_name -> parley.conv.Side
-	116, // 244: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	118, // 245: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	124, // 246: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	58,  // 247: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 248: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	139, // 249: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 250: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 251: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 252: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 253: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 254: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 255: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 256: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	153, // 257: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 258: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	186, // 259: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	163, // 260: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	165, // 261: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 262: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 263: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 264: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	179, // 265: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	185, // 266: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 267: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 268: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 269: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 270: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	46,  // 271: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 272: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 273: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	137, // 274: parley.conv.View.last:type_name -> parley.conv.Posted
-	154, // 275: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 276: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 277: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 278: parley.conv.View.rank:type_name -> parley.conv.Rank
-	173, // 279: parley.conv.View.marks:type_name -> parley.conv.Marks
-	184, // 280: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 281: parley.conv.View.channel:type_name -> parley.conv.Channel
-	66,  // 282: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	114, // 283: parley.conv.View.bot:type_name -> parley.conv.BotState
-	119, // 284: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	117, // 285: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	125, // 286: parley.conv.View.verification:type_name -> parley.conv.Verification
-	167, // 287: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	56,  // 288: parley.conv.View.record:type_name -> parley.conv.Record
-	70,  // 289: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	130, // 290: parley.conv.View.targets:type_name -> parley.conv.Targets
-	185, // 291: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 292: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 293: parley.conv.State.links:type_name -> parley.conv.Link
-	46,  // 294: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 295: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 296: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 297: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 298: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 299: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 300: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 301: parley.conv.State.rank:type_name -> parley.conv.Rank
-	143, // 302: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	154, // 303: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	137, // 304: parley.conv.State.last:type_name -> parley.conv.Posted
-	184, // 305: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 306: parley.conv.State.channel:type_name -> parley.conv.Channel
-	66,  // 307: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	114, // 308: parley.conv.State.bot:type_name -> parley.conv.BotState
-	119, // 309: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	117, // 310: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	125, // 311: parley.conv.State.verification:type_name -> parley.conv.Verification
-	167, // 312: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	56,  // 313: parley.conv.State.record:type_name -> parley.conv.Record
-	177, // 314: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	70,  // 315: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 316: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	130, // 317: parley.conv.State.targets:type_name -> parley.conv.Targets
-	128, // 318: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	178, // 319: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	174, // 320: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	321, // [321:321] is the sub-list for method output_type
-	321, // [321:321] is the sub-list for method input_type
-	321, // [321:321] is the sub-list for extension type_name
-	321, // [321:321] is the sub-list for extension extendee
-	0,   // [0:321] is the sub-list for field type_name
+	179, // 145: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
+	187, // 146: parley.conv.Reply.action:type_name -> parley.act.Action
+	46,  // 147: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	133, // 148: parley.conv.Event.started:type_name -> parley.conv.Started
+	138, // 149: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	143, // 150: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	149, // 151: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	113, // 152: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	114, // 153: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	146, // 154: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	147, // 155: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	148, // 156: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	153, // 157: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	154, // 158: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	139, // 159: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	141, // 160: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	142, // 161: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	144, // 162: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	145, // 163: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	150, // 164: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	151, // 165: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	152, // 166: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	55,  // 167: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	157, // 168: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	158, // 169: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	159, // 170: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	182, // 171: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	183, // 172: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	160, // 173: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	161, // 174: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	99,  // 175: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	162, // 176: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	128, // 177: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	127, // 178: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	37,  // 179: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	132, // 180: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	164, // 181: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	165, // 182: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	163, // 183: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	87,  // 184: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	88,  // 185: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	89,  // 186: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	168, // 187: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	135, // 188: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	169, // 189: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	171, // 190: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	172, // 191: parley.conv.Event.left:type_name -> parley.conv.Left
+	173, // 192: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	47,  // 193: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 194: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	107, // 195: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	134, // 196: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	170, // 197: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	105, // 198: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	106, // 199: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
+	63,  // 200: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 201: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 202: parley.conv.Event.linked:type_name -> parley.conv.Link
+	156, // 203: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	167, // 204: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	137, // 205: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	136, // 206: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 207: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 208: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	46,  // 209: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	51,  // 210: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	13,  // 211: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 212: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	116, // 213: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	117, // 214: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 215: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 216: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 217: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	119, // 218: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 219: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 220: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 221: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	127, // 222: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	185, // 223: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 224: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 225: parley.conv.Clock.result:type_name -> parley.conv.Result
+	130, // 226: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	130, // 227: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	131, // 228: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	130, // 229: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	186, // 230: parley.conv.Started.style:type_name -> parley.centre.Style
+	155, // 231: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 232: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 233: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 234: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 235: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 236: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	186, // 237: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 238: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	59,  // 239: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	60,  // 240: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	50,  // 241: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	52,  // 242: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	61,  // 243: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	67,  // 244: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	68,  // 245: parley.conv.Posted.side:type_name -> parley.conv.Side
+	117, // 246: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	119, // 247: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	125, // 248: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	58,  // 249: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 250: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	140, // 251: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 252: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 253: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 254: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 255: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 256: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 257: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 258: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	154, // 259: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 260: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	187, // 261: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	164, // 262: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	166, // 263: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 264: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 265: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 266: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	180, // 267: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	186, // 268: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 269: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 270: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 271: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 272: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	46,  // 273: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 274: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 275: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	138, // 276: parley.conv.View.last:type_name -> parley.conv.Posted
+	155, // 277: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 278: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 279: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 280: parley.conv.View.rank:type_name -> parley.conv.Rank
+	174, // 281: parley.conv.View.marks:type_name -> parley.conv.Marks
+	185, // 282: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 283: parley.conv.View.channel:type_name -> parley.conv.Channel
+	66,  // 284: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	115, // 285: parley.conv.View.bot:type_name -> parley.conv.BotState
+	120, // 286: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	118, // 287: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	126, // 288: parley.conv.View.verification:type_name -> parley.conv.Verification
+	168, // 289: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	56,  // 290: parley.conv.View.record:type_name -> parley.conv.Record
+	70,  // 291: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	131, // 292: parley.conv.View.targets:type_name -> parley.conv.Targets
+	186, // 293: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 294: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 295: parley.conv.State.links:type_name -> parley.conv.Link
+	46,  // 296: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 297: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 298: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 299: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 300: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 301: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 302: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 303: parley.conv.State.rank:type_name -> parley.conv.Rank
+	144, // 304: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	155, // 305: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	138, // 306: parley.conv.State.last:type_name -> parley.conv.Posted
+	185, // 307: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 308: parley.conv.State.channel:type_name -> parley.conv.Channel
+	66,  // 309: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	115, // 310: parley.conv.State.bot:type_name -> parley.conv.BotState
+	120, // 311: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	118, // 312: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	126, // 313: parley.conv.State.verification:type_name -> parley.conv.Verification
+	168, // 314: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	56,  // 315: parley.conv.State.record:type_name -> parley.conv.Record
+	178, // 316: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	70,  // 317: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 318: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	131, // 319: parley.conv.State.targets:type_name -> parley.conv.Targets
+	129, // 320: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	179, // 321: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	175, // 322: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	323, // [323:323] is the sub-list for method output_type
+	323, // [323:323] is the sub-list for method input_type
+	323, // [323:323] is the sub-list for extension type_name
+	323, // [323:323] is the sub-list for extension extendee
+	0,   // [0:323] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -18585,7 +18796,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_EraseOutdated)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[85].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[86].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Assigned)(nil),
@@ -18637,6 +18848,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_KindSet)(nil),
 		(*Event_MailPlanned)(nil),
 		(*Event_Mail)(nil),
+		(*Event_ReplyFailed)(nil),
 		(*Event_Delivery)(nil),
 		(*Event_OriginalKept)(nil),
 		(*Event_Linked)(nil),
@@ -18655,7 +18867,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      26,
-			NumMessages:   154,
+			NumMessages:   155,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

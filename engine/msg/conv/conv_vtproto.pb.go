@@ -6874,6 +6874,16 @@ func (m *Delete) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Unfinished {
+		i--
+		if m.Unfinished {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x8
+	}
 	return len(dAtA) - i, nil
 }
 
@@ -7666,6 +7676,20 @@ func (m *MailFailed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Complaint {
+		i--
+		if m.Complaint {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x90
+	}
 	if m.Seq != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Seq))
 		i--
@@ -7847,6 +7871,69 @@ func (m *Mail) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	}
 	if m.Kind != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Kind))
+		i--
+		dAtA[i] = 0x8
+	}
+	return len(dAtA) - i, nil
+}
+
+func (m *ReplyFailed) MarshalVT() (dAtA []byte, err error) {
+	if m == nil {
+		return nil, nil
+	}
+	size := m.SizeVT()
+	dAtA = make([]byte, size)
+	n, err := m.MarshalToSizedBufferVT(dAtA[:size])
+	if err != nil {
+		return nil, err
+	}
+	return dAtA[:n], nil
+}
+
+func (m *ReplyFailed) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *ReplyFailed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	if m == nil {
+		return 0, nil
+	}
+	i := len(dAtA)
+	_ = i
+	var l int
+	_ = l
+	if m.unknownFields != nil {
+		i -= len(m.unknownFields)
+		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Returned != nil {
+		size, err := m.Returned.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x22
+	}
+	if m.ReplyUntil != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ReplyUntil))
+		i--
+		dAtA[i] = 0x18
+	}
+	if m.UnansweredSince != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UnansweredSince))
+		i--
+		dAtA[i] = 0x10
+	}
+	if m.Deleted {
+		i--
+		if m.Deleted {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
 		i--
 		dAtA[i] = 0x8
 	}
@@ -9979,6 +10066,37 @@ func (m *Event_Relayed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	}
 	return len(dAtA) - i, nil
 }
+func (m *Event_ReplyFailed) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *Event_ReplyFailed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	i := len(dAtA)
+	if m.ReplyFailed != nil {
+		size, err := m.ReplyFailed.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9c
+		i--
+		dAtA[i] = 0xd2
+	} else {
+		i = protohelpers.EncodeVarint(dAtA, i, 0)
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9c
+		i--
+		dAtA[i] = 0xd2
+	}
+	return len(dAtA) - i, nil
+}
 func (m *BotAssigned) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
@@ -11824,6 +11942,20 @@ func (m *Posted) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Reply {
+		i--
+		if m.Reply {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xaf
+		i--
+		dAtA[i] = 0x88
 	}
 	if m.WhileMerged {
 		i--
@@ -13800,6 +13932,20 @@ func (m *MessageRef) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Unarrived {
+		i--
+		if m.Unarrived {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x88
+	}
 	if m.Side != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Side))
 		i--
@@ -14519,6 +14665,20 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.ReplyFailed {
+		i--
+		if m.ReplyFailed {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa8
+		i--
+		dAtA[i] = 0xf0
 	}
 	if len(m.SentChanges) > 0 {
 		for iNdEx := len(m.SentChanges) - 1; iNdEx >= 0; iNdEx-- {
@@ -15384,6 +15544,79 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.AnswerAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AnswerAt))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa9
+		i--
+		dAtA[i] = 0xa0
+	}
+	if m.DeletedUnfinished {
+		i--
+		if m.DeletedUnfinished {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa9
+		i--
+		dAtA[i] = 0x98
+	}
+	if m.AnswerReplies != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AnswerReplies))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa9
+		i--
+		dAtA[i] = 0x90
+	}
+	if m.AnswerUpto != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AnswerUpto))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa9
+		i--
+		dAtA[i] = 0x88
+	}
+	if m.AnswerAfter != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AnswerAfter))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa9
+		i--
+		dAtA[i] = 0x80
+	}
+	if m.AnswerSince != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AnswerSince))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa8
+		i--
+		dAtA[i] = 0xf8
+	}
+	if m.ReplyFailed {
+		i--
+		if m.ReplyFailed {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa8
+		i--
+		dAtA[i] = 0xf0
 	}
 	if m.ResolveRequestedAt != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ResolveRequestedAt))
@@ -19436,6 +19669,9 @@ func (m *Delete) SizeVT() (n int) {
 	}
 	var l int
 	_ = l
+	if m.Unfinished {
+		n += 2
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -19746,6 +19982,9 @@ func (m *MailFailed) SizeVT() (n int) {
 	if m.Seq != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.Seq))
 	}
+	if m.Complaint {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -19800,6 +20039,29 @@ func (m *Mail) SizeVT() (n int) {
 	}
 	if m.Seq != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.Seq))
+	}
+	n += len(m.unknownFields)
+	return n
+}
+
+func (m *ReplyFailed) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	if m.Deleted {
+		n += 2
+	}
+	if m.UnansweredSince != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.UnansweredSince))
+	}
+	if m.ReplyUntil != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.ReplyUntil))
+	}
+	if m.Returned != nil {
+		l = m.Returned.SizeVT()
+		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -20850,6 +21112,20 @@ func (m *Event_Relayed) SizeVT() (n int) {
 	}
 	return n
 }
+func (m *Event_ReplyFailed) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	if m.ReplyFailed != nil {
+		l = m.ReplyFailed.SizeVT()
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	} else {
+		n += 4
+	}
+	return n
+}
 func (m *BotAssigned) SizeVT() (n int) {
 	if m == nil {
 		return 0
@@ -21746,6 +22022,9 @@ func (m *Posted) SizeVT() (n int) {
 	if m.WhileMerged {
 		n += 4
 	}
+	if m.Reply {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -22342,6 +22621,9 @@ func (m *MessageRef) SizeVT() (n int) {
 	if m.Side != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.Side))
 	}
+	if m.Unarrived {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -22926,6 +23208,9 @@ func (m *View) SizeVT() (n int) {
 			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
+	if m.ReplyFailed {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -23321,6 +23606,27 @@ func (m *State) SizeVT() (n int) {
 	}
 	if m.ResolveRequestedAt != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.ResolveRequestedAt))
+	}
+	if m.ReplyFailed {
+		n += 4
+	}
+	if m.AnswerSince != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.AnswerSince))
+	}
+	if m.AnswerAfter != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.AnswerAfter))
+	}
+	if m.AnswerUpto != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.AnswerUpto))
+	}
+	if m.AnswerReplies != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.AnswerReplies))
+	}
+	if m.DeletedUnfinished {
+		n += 4
+	}
+	if m.AnswerAt != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.AnswerAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -39202,6 +39508,26 @@ func (m *Delete) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 			return fmt.Errorf("proto: Delete: illegal tag %d (wire type %d)", fieldNum, wire)
 		}
 		switch fieldNum {
+		case 1:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Unfinished", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Unfinished = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -41117,6 +41443,26 @@ func (m *MailFailed) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 					break
 				}
 			}
+		case 2402:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Complaint", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Complaint = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -41483,6 +41829,159 @@ func (m *Mail) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 					break
 				}
 			}
+		default:
+			iNdEx = preIndex
+			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
+			if err != nil {
+				return err
+			}
+			if (skippy < 0) || (iNdEx+skippy) < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if (iNdEx + skippy) > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.unknownFields = append(m.unknownFields, dAtA[iNdEx:iNdEx+skippy]...)
+			iNdEx += skippy
+		}
+	}
+
+	if iNdEx > l {
+		return io.ErrUnexpectedEOF
+	}
+	return nil
+}
+func (m *ReplyFailed) UnmarshalVT(dAtA []byte) error {
+	return m.unmarshalVTDepth(dAtA, protohelpers.DefaultRecursionLimit)
+}
+
+func (m *ReplyFailed) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
+	dEpTh--
+	if dEpTh < 0 {
+		return protohelpers.ErrRecursionDepth
+	}
+	l := len(dAtA)
+	iNdEx := 0
+	for iNdEx < l {
+		preIndex := iNdEx
+		var wire uint64
+		for shift := uint(0); ; shift += 7 {
+			if shift >= 64 {
+				return protohelpers.ErrIntOverflow
+			}
+			if iNdEx >= l {
+				return io.ErrUnexpectedEOF
+			}
+			b := dAtA[iNdEx]
+			iNdEx++
+			wire |= uint64(b&0x7F) << shift
+			if b < 0x80 {
+				break
+			}
+		}
+		fieldNum := int32(wire >> 3)
+		wireType := int(wire & 0x7)
+		if wireType == 4 {
+			return fmt.Errorf("proto: ReplyFailed: wiretype end group for non-group")
+		}
+		if fieldNum <= 0 {
+			return fmt.Errorf("proto: ReplyFailed: illegal tag %d (wire type %d)", fieldNum, wire)
+		}
+		switch fieldNum {
+		case 1:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Deleted", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Deleted = bool(v != 0)
+		case 2:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UnansweredSince", wireType)
+			}
+			m.UnansweredSince = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.UnansweredSince |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReplyUntil", wireType)
+			}
+			m.ReplyUntil = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ReplyUntil |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 4:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Returned", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if m.Returned == nil {
+				m.Returned = &MailRange{}
+			}
+			if err := m.Returned.unmarshalVTDepth(dAtA[iNdEx:postIndex], dEpTh); err != nil {
+				return err
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -45106,6 +45605,47 @@ func (m *Event) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 					return err
 				}
 				m.Body = &Event_Relayed{Relayed: v}
+			}
+			iNdEx = postIndex
+		case 2506:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReplyFailed", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if oneof, ok := m.Body.(*Event_ReplyFailed); ok {
+				if err := oneof.ReplyFailed.unmarshalVTDepth(dAtA[iNdEx:postIndex], dEpTh); err != nil {
+					return err
+				}
+			} else {
+				v := &ReplyFailed{}
+				if err := v.unmarshalVTDepth(dAtA[iNdEx:postIndex], dEpTh); err != nil {
+					return err
+				}
+				m.Body = &Event_ReplyFailed{ReplyFailed: v}
 			}
 			iNdEx = postIndex
 		default:
@@ -51294,6 +51834,26 @@ func (m *Posted) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				}
 			}
 			m.WhileMerged = bool(v != 0)
+		case 2801:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Reply", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Reply = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -55241,6 +55801,26 @@ func (m *MessageRef) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 					break
 				}
 			}
+		case 2401:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Unarrived", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Unarrived = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -59333,6 +59913,26 @@ func (m *View) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 2702:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReplyFailed", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.ReplyFailed = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -62104,6 +62704,141 @@ func (m *State) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.ResolveRequestedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2702:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReplyFailed", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.ReplyFailed = bool(v != 0)
+		case 2703:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AnswerSince", wireType)
+			}
+			m.AnswerSince = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AnswerSince |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2704:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AnswerAfter", wireType)
+			}
+			m.AnswerAfter = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AnswerAfter |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2705:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AnswerUpto", wireType)
+			}
+			m.AnswerUpto = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AnswerUpto |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2706:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AnswerReplies", wireType)
+			}
+			m.AnswerReplies = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AnswerReplies |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2707:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field DeletedUnfinished", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.DeletedUnfinished = bool(v != 0)
+		case 2708:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AnswerAt", wireType)
+			}
+			m.AnswerAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AnswerAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

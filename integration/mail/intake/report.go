@@ -29,10 +29,13 @@ func (t *taken) report(ctx context.Context) (err error) {
 		return why
 	}
 	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, t.mainRecipient()), Detail: detail}
+	failed.Complaint = m.Kind == receive.Complaint
 	failed.Rating = m.Kind == receive.Bounce && t.isAboutRating(&m)
 	all := []*conv.MailFailed{failed}
 	for _, other := range m.Report.Others {
-		all = append(all, &conv.MailFailed{To: other.Recipient, Detail: cmp.Or(other.Reason, other.Status, m.Subject)})
+		all = append(all, &conv.MailFailed{
+			To: other.Recipient, Detail: cmp.Or(other.Reason, other.Status, m.Subject), Complaint: failed.Complaint,
+		})
 	}
 	return t.showFailures(ctx, why, all...)
 }

@@ -7374,7 +7374,7 @@ export interface components {
             /** Format: int64 */
             retry_after_ms?: number;
         };
-        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventRatingRequest"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventPolicySkipped"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventMerged"] | components["schemas"]["EventUnmerged"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
+        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventRatingRequest"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventPolicySkipped"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventMerged"] | components["schemas"]["EventUnmerged"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventReplyFailed"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
         /** @description An action of a message or a rule had no effect. */
         EventActionRefused: {
             /** Format: int64 */
@@ -8224,6 +8224,28 @@ export interface components {
              * @enum {string}
              */
             ev: "reopened";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened. */
+        EventReplyFailed: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["ReplyFailedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "reply_failed";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -10053,6 +10075,11 @@ export interface components {
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
+            /**
+             * Format: int64
+             * @description of a reply that can also go by e-mail: its seq for the customer, by which the events mail and reply_failed name it
+             */
+            public_seq?: number;
             /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result. In a note about a code: its address */
             quoted?: string;
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -11277,6 +11304,11 @@ export interface components {
             smtp?: components["schemas"]["SMTP"];
         };
         MailBody: {
+            /**
+             * Format: int64
+             * @description of the kind unread: it has the replies whose public_seq is higher
+             */
+            after?: number;
             /** @description what the mail server said */
             detail?: string;
             /**
@@ -11306,6 +11338,11 @@ export interface components {
             state: "requested" | "sent" | "failed" | "needless" | "delayed";
             /** @description to agents */
             to?: string;
+            /**
+             * Format: int64
+             * @description of the kind unread: the public_seq of its last reply
+             */
+            upto?: number;
             /**
              * @description of failed
              * @enum {string}
@@ -11459,10 +11496,10 @@ export interface components {
             /** Format: int64 */
             number: number;
             /**
-             * @description in place of a mention: a third party has answered, an e-mail to one has failed, or a conversation was merged into this one. by is empty for the first two
+             * @description in place of a mention: a third party has answered, an e-mail to one has failed, a reply has not reached the customer, or a conversation was merged into this one. by is empty for all but the last
              * @enum {string}
              */
-            reason?: "side_reply" | "side_failed" | "merged";
+            reason?: "side_reply" | "side_failed" | "reply_failed" | "merged";
             /**
              * Format: int64
              * @description of the note
@@ -11553,6 +11590,11 @@ export interface components {
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
+            /**
+             * Format: int64
+             * @description of a reply that can also go by e-mail: its seq for the customer, by which the events mail and reply_failed name it
+             */
+            public_seq?: number;
             /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result. In a note about a code: its address */
             quoted?: string;
             /**
@@ -13805,6 +13847,20 @@ export interface components {
              * @description chats that still waited for their first agent
              */
             waiting: number;
+        };
+        ReplyFailedBody: {
+            /**
+             * Format: int64
+             * @description of an e-mail that came back: as in mail
+             */
+            after?: number;
+            /** @description the replies were deleted before they arrived; otherwise their delivery has failed */
+            deleted?: boolean;
+            /**
+             * Format: int64
+             * @description of an e-mail that came back: as in mail
+             */
+            upto?: number;
         };
         ReplyTest: {
             arrived?: boolean;

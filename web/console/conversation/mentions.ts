@@ -7,7 +7,12 @@ import type { Mention } from '../session/me';
 const SAME_MS = 30_000;
 
 /** The texts of the notices that the server sends in the form of a mention. */
-export const REASONS = { side_reply: 'sideAnswered', side_failed: 'sideFailed', merged: 'mergedIntoYours' } as const;
+export const REASONS = {
+  side_reply: 'sideAnswered',
+  side_failed: 'sideFailed',
+  reply_failed: 'replyFailed',
+  merged: 'mergedIntoYours',
+} as const;
 
 /**
  * Why an agent is told of a conversation: a note mentions them, or a colleague has created a ticket for them, whose

@@ -264,6 +264,11 @@ export const words = {
   teamOnly: 'intern',
   wasImported: 'Aus einem anderen System importiert',
   importedWithStatus: 'Der Import hat den Status auf {status} gesetzt.',
+  notDeliveredYet: 'Noch nicht zugestellt',
+  sentByEmail: 'Per E-Mail gesendet',
+  replyFailed: 'Ihre Antwort ist nicht angekommen',
+  replyNeededAgain: 'Die Antwort hat den Kunden nicht erreicht. Er braucht weiterhin eine Antwort.',
+  replyDeletedUnsent: 'Die Antwort wurde gelöscht, bevor sie ankam. Der Kunde braucht weiterhin eine Antwort.',
   savedNotDelivered: 'Gespeichert, nicht zugestellt',
   unreachableNoAddress: 'Antworten erreichen diesen importierten Kunden nicht, weil die E-Mail-Adresse fehlt.',
   unreachableNoMail:

@@ -52,6 +52,7 @@ export class Notifications {
       mention: t('mentionedYou', { name: '{name}' }),
       side_reply: t('sideAnswered'),
       side_failed: t('sideFailed'),
+      reply_failed: t('replyFailed'),
       merged: t('mergedIntoYours'),
     };
     this.worker = navigator.serviceWorker.register(`${ROOT}console/sw.js?${new URLSearchParams(words)}`).then(

@@ -470,6 +470,20 @@ function State({ state }: { state: Line['state'] }) {
           {t('sending')}
         </span>
       );
+    case 'waiting':
+      return (
+        <span className="st" title={t('storedOnServer')}>
+          <Icon name="clock" />
+          {t('notDeliveredYet')}
+        </span>
+      );
+    case 'mailed':
+      return (
+        <span className="st">
+          <Icon name="mail" />
+          {t('sentByEmail')}
+        </span>
+      );
     case 'undeliverable':
       return (
         <span className="st t-warn">

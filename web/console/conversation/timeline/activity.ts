@@ -280,6 +280,8 @@ export function activity(
       const set = by ? did(by, self, 'youSetStatus', 'nameSetStatus', names) : said('statusWasSet', names);
       return act('clock', by, body.until ? together([set, said('comesBack', { time: moment(body.until) })]) : set);
     }
+    case 'reply_failed':
+      return { ...act('warn', undefined, said(body.deleted ? 'replyDeletedUnsent' : 'replyNeededAgain')), tone: 'bad' };
     case 'deleted':
       return act('x', by, did(by, self, 'youDeletedConv', 'nameDeletedConv'));
     case 'restored':

@@ -4,8 +4,11 @@ import type { Delivery } from '../../channels/delivery';
 
 export type ToolNote = NonNullable<EventOf<'message'>['body']['tool']>;
 
-/** The state of an own message; `stored` means on disk on a majority of replicas. */
-export type SendState = 'sending' | 'stored' | 'undeliverable' | 'delivered' | 'seen' | 'failed';
+/**
+ * The state of an own message. With `stored` it is on its way to a connected customer, and with `waiting` the customer is not
+ * connected and no e-mail has it yet. `mailed` means that the mail server has accepted it.
+ */
+export type SendState = 'sending' | 'stored' | 'waiting' | 'mailed' | 'undeliverable' | 'delivered' | 'seen' | 'failed';
 
 export interface Line {
   kind: 'line';
@@ -52,7 +55,7 @@ export interface Line {
   state?: SendState;
   /** Of a stored reply in a messaging channel; it replaces `state`. */
   delivery?: Delivery;
-  /** An imported reply that did not reach the customer. Its state is always shown. */
+  /** A reply that did not reach the customer. Its state is always shown. */
   undelivered?: boolean;
   /** It is in a messaging channel, whose customer keeps it when it is deleted. */
   inChannel?: boolean;

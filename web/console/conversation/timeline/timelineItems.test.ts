@@ -164,7 +164,7 @@ describe('lines', () => {
   test('how far an own line has got, by the watermarks of the customer', () => {
     const events = [answers('one'), answers('two', NOON + 300_000), answers('three', NOON + 600_000)];
     const [first, second] = events as [Event, Event];
-    const row = { seen: first.seq, delivered: second.seq } as Look['row'];
+    const row = { seen: first.seq, delivered: second.seq, customer_online: true } as Look['row'];
     expect(lines(timeline(events, { ...look, row })).map((l) => l.state)).toEqual(['seen', 'delivered', 'stored']);
   });
 
@@ -176,7 +176,7 @@ describe('lines', () => {
       ['k1', 'sending'],
     ]);
     const after = lines(timeline([answers('hello', NOON, { key: 'k1' })], { ...look, outbox: [item] }));
-    expect(after.map((l) => [l.key, l.state])).toEqual([['k1', 'stored']]);
+    expect(after.map((l) => [l.key, l.state])).toEqual([['k1', 'waiting']]);
     const failed = lines(
       timeline([], {
         ...look,
@@ -268,4 +268,22 @@ test('an imported message finds the number of its merged conversation', () => {
     ['in', 7],
     ['in', 0],
   ]);
+});
+
+test('a reply says that it was sent only if it has left', () => {
+  const mail = (state: string, after: number, upto: number) => event('mail', { kind: 'unread', state, after, upto });
+  const events = [answers('First', NOON, { public_seq: 3 }), answers('Second', NOON, { public_seq: 4 })];
+  const after = (...more: Event[]) => {
+    events.push(...more);
+    return lines(timeline(events, look)).map((line) => line.state);
+  };
+  expect(after()).toEqual(['waiting', 'waiting']);
+  expect(after(mail('requested', 0, 4), mail('sent', 0, 3))).toEqual(['mailed', 'waiting']);
+  expect(after(mail('requested', 3, 4), mail('failed', 3, 4))).toEqual(['mailed', 'undeliverable']);
+  expect(after(mail('requested', 3, 4))).toEqual(['mailed', 'waiting']);
+  expect(after(event('reply_failed', { after: 2, upto: 4 }), mail('sent', 3, 4))).toEqual([
+    'undeliverable',
+    'undeliverable',
+  ]);
+  expect(lines(timeline(events, look)).every((line) => line.undelivered)).toBe(true);
 });

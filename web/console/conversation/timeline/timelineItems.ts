@@ -6,6 +6,7 @@ import { t } from '../../i18n';
 import { refusal } from '../../session/errorText';
 import { withNames } from '../mentions';
 import { activity, type ActivityItem, Routing } from './activity';
+import { mailedReplies } from './mailedReplies';
 import type { Line, SendState } from './line';
 import { joinToolCalls, type ToolCallItem } from './toolCalls';
 
@@ -53,6 +54,8 @@ export interface Look {
 
 /** Events whose lines do not name the rule that has caused them. */
 const UNNAMED = new Set(['message', 'action_refused', 'mail', 'targets_set']);
+
+const UNDELIVERED = { undelivered: true, state: 'undeliverable' } as const;
 
 const GROUP_MS = 120_000;
 /** A message that took longer to arrive shows when it was written. */
@@ -188,7 +191,7 @@ function itemOf(
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),
         ...(mergedFrom !== undefined && { mergedFrom, mergedFromConv: body.merged_from_conv }),
-        ...(body.failed && { undelivered: true, state: 'undeliverable' as const }),
+        ...(body.failed && UNDELIVERED),
         ...(look.row?.messaging && !note && { inChannel: true }),
         ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
         cont: false,
@@ -289,8 +292,9 @@ function group(items: TimelineItem[]): void {
 /** Adds the state to each own message; the view has the texts. */
 function states(items: TimelineItem[], row: Row | undefined, events: readonly Event[]): void {
   const inChannel = row?.messaging && deliveries(events);
-  // A channel has not sent the imported replies, so it reports nothing about them.
-  const imported = (inChannel && events.findLast((e) => e.imported)?.seq) || 0;
+  // parley has not sent the imported replies, so nothing is reported about them.
+  const imported = events.findLast((e) => e.imported)?.seq ?? 0;
+  const mailed = mailedReplies(events);
   const reached = row?.unreachable
     ? (events.findLast((e) => e.imported || (e.ev === 'mail' && !e.body.side))?.seq ?? 0)
     : Infinity;
@@ -298,8 +302,11 @@ function states(items: TimelineItem[], row: Row | undefined, events: readonly Ev
     if (item.kind !== 'line' || item.side !== 'out' || item.state) continue;
     if (inChannel && item.seq > imported) item.delivery = inChannel.get(item.seq) ?? PENDING;
     else if (item.seq <= (row?.seen ?? 0)) item.state = 'seen';
+    else if (mailed.get(item.seq) === 'failed') Object.assign(item, UNDELIVERED);
     else if (item.seq <= (row?.delivered ?? 0)) item.state = 'delivered';
-    else item.state = item.seq > reached ? 'undeliverable' : 'stored';
+    else if (mailed.get(item.seq) === 'mailed') item.state = 'mailed';
+    else if (item.seq > reached) item.state = 'undeliverable';
+    else item.state = item.seq <= imported || row?.customer_online ? 'stored' : 'waiting';
   }
 }
 

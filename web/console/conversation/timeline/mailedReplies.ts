@@ -1,0 +1,29 @@
+import type { Event } from '@parley/client';
+
+/** What has become of the e-mail with a reply. */
+export type MailOutcome = 'waiting' | 'mailed' | 'failed';
+
+const OUTCOMES: Record<string, MailOutcome | undefined> = { requested: 'waiting', sent: 'mailed', failed: 'failed' };
+
+/** Returns the outcome of each reply that an e-mail has had, by the reply's seq. */
+export function mailedReplies(events: readonly Event[]): Map<number, MailOutcome> {
+  const replies: { seq: number; publicSeq: number }[] = [];
+  const outcomes = new Map<number, MailOutcome>();
+  const record = ({ after = 0, upto = 0 }: { after?: number; upto?: number }, outcome: MailOutcome) => {
+    const first = replies.findLastIndex(({ publicSeq }) => publicSeq <= after) + 1;
+    for (const { seq, publicSeq } of replies.slice(first)) {
+      // A bounce can be recorded before the server's acceptance. Only sending the reply again takes it back.
+      const bounced = outcome === 'mailed' && outcomes.get(seq) === 'failed';
+      if (publicSeq <= upto && !bounced) outcomes.set(seq, outcome);
+    }
+  };
+  for (const { ev, seq, body } of events) {
+    if (ev === 'message' && body.public_seq) replies.push({ seq, publicSeq: body.public_seq });
+    if (ev === 'reply_failed' && body.upto) record(body, 'failed');
+    if (ev === 'mail' && body.kind === 'unread') {
+      const outcome = OUTCOMES[body.state];
+      if (outcome) record(body, outcome);
+    }
+  }
+  return outcomes;
+}
