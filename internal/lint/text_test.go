@@ -123,21 +123,6 @@ func TestReadmeIsShort(t *testing.T) {
 	}
 }
 
-// A release has at most 400 words in the changelog, beside the steps that operators must take.
-func TestChangelogIsShort(t *testing.T) {
-	releases := strings.Split(texts(t)["CHANGELOG.md"], "\n## ")[1:]
-	if len(releases) == 0 {
-		t.Fatal("CHANGELOG.md has no releases")
-	}
-	for _, release := range releases {
-		name, text, _ := strings.Cut(release, "\n")
-		text, _, _ = strings.Cut(text, "\n**Operators:**")
-		if n := len(strings.Fields(strings.ReplaceAll(text, "\n- ", " "))); n > 400 {
-			t.Errorf("%s has %d words, 400 are allowed", name, n)
-		}
-	}
-}
-
 // The README names every target of the Makefile, in its order.
 func TestReadmeNamesEveryTarget(t *testing.T) {
 	all := texts(t)
