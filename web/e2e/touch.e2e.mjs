@@ -94,9 +94,15 @@ test('keys belong to an input method in every field, and shortcuts work with a R
       return document.activeElement.dispatchEvent(event);
     }, init);
   const field = page.locator('.finder input').first();
-  await field.fill('返品 ');
-  for (const key of ['Escape', 'ArrowDown']) assert.equal(await press({ key, keyCode: 229, isComposing: true }), true);
-  assert.equal(await field.inputValue(), '返品 ');
+  await field.fill('发票 ');
+  assert.equal(await press({ key: 'ArrowDown', keyCode: 229, isComposing: true }), true);
+  const input = await page.context().newCDPSession(page);
+  const compose = (text) =>
+    input.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length });
+  await compose('tuihuo');
+  await input.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key: 'Escape', windowsVirtualKeyCode: 229 });
+  await compose('');
+  assert.equal(await field.inputValue(), '发票 ', 'Escape removes only the composed word');
   await press({ key: 'л', code: 'KeyK', keyCode: 75, ctrlKey: true });
   await page.getByRole('dialog').getByRole('combobox').waitFor();
   await one.leave();

@@ -5,7 +5,10 @@
  */
 export function respectInputMethods(): void {
   const rename = (event: KeyboardEvent) => {
-    if (event.isComposing || event.keyCode === 229) Object.defineProperty(event, 'key', { value: 'Process' });
+    if (!event.isComposing && event.keyCode !== 229) return;
+    // The input method has had the key already. Chromium would go on to empty the whole search field.
+    if (event.key === 'Escape' && (event.target as HTMLInputElement).type === 'search') event.preventDefault();
+    Object.defineProperty(event, 'key', { value: 'Process' });
   };
   window.addEventListener('keydown', rename, true);
 }
