@@ -116,7 +116,7 @@ test('arrows, Tab and Escape; a response is written and changed where it is need
   });
   const { page } = one;
   await one.box.pressSequentially('Well, /');
-  const options = page.getByRole('listbox', { name: 'Canned responses' }).getByRole('option');
+  const options = page.getByRole('listbox', { name: 'Canned responses' }).getByRole('option', { disabled: false });
   await options.first().waitFor();
   assert.equal(await options.count(), 3);
   await accessible(one, 'the list');
@@ -125,8 +125,7 @@ test('arrows, Tab and Escape; a response is written and changed where it is need
   await one.box.press('Backspace');
   await one.box.pressSequentially('/');
   await options.first().waitFor();
-  await one.box.press('ArrowDown');
-  await one.box.press('ArrowDown');
+  await one.box.press('ArrowUp');
   await one.box.press('Tab');
   assert.equal(await one.box.inputValue(), 'Well, The second');
 

@@ -82,3 +82,17 @@ export function slashWord(text: string, caret: number): { from: number; word: st
   const word = /(?:^|\s)\/(\S{0,50})$/u.exec(text.slice(0, caret))?.[1];
   return word === undefined ? undefined : { from: caret - word.length - 1, word };
 }
+
+/**
+ * Whether a slash and a word ask for the first entry of their list, so that Enter takes it. A slash is also ordinary
+ * text, as in "12 EUR /day". So the word must begin the short name of `first`, or the slash must begin a message that
+ * Enter would otherwise send.
+ */
+export function asksForFirst(
+  typed: { from: number; word: string },
+  first: Canned | undefined,
+  sends: boolean,
+): boolean {
+  if (typed.from === 0 && (sends || typed.word === '')) return true;
+  return first !== undefined && typed.word !== '' && folded(first.short).startsWith(folded(typed.word));
+}

@@ -246,7 +246,7 @@ export function Composer({ row, own, ref }: Props) {
     const enter = e.key === 'Enter' && !e.altKey;
     // The canned responses are not loaded yet; once they are, they decide what Enter does.
     if (enter && finishes) void (e.preventDefault(), leaveField(box.current));
-    else if (enter && !lists.current && /(^|\s)\/\S*$/.test(draft.text))
+    else if (enter && (mod || sendsOnEnter) && !lists.current && /(^|\s)\/\S*$/.test(draft.text))
       void (e.preventDefault(), (early.current = true));
     else if (enter && !mod && !lists.current && note && /^@\S*$/.test(draft.text)) e.preventDefault();
     else if (enter && mod && !e.shiftKey) void (e.preventDefault(), submit());

@@ -13,7 +13,7 @@ import { flushSync } from 'react-dom';
 import type { Emoji } from '../../../kit/emojilist';
 import { ActionChips } from '../../canned/ActionEditor';
 import { withActions } from '../../canned/actions';
-import { CannedList, slashWord } from '../../canned/cannedList';
+import { asksForFirst, CannedList, slashWord } from '../../canned/cannedList';
 import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
 import { filled, unfilled } from '../../canned/variables';
@@ -145,7 +145,7 @@ function EmojiList({
 }
 
 function CannedOptions({ canned }: { canned: ReturnType<typeof useCanned> }) {
-  const { id, list, articles, at, pick, read, values, scope } = canned;
+  const { id, list, articles, at, pick, read, values, scope, sends } = canned;
   const box = useRef<HTMLUListElement>(null);
   const drawn = Math.max(useDrawn(list.length, 10), at + 1);
   useEffect(
@@ -185,6 +185,11 @@ function CannedOptions({ canned }: { canned: ReturnType<typeof useCanned> }) {
           <bdi className="meta cut scope">{t(a.state === 'internal' ? 'internalArticleOption' : 'articleOption')}</bdi>
         </li>
       ))}
+      {at < 0 && sends && (
+        <li role="option" aria-selected={false} aria-disabled className="meta as-typed">
+          {t('noneMatchMeans')}
+        </li>
+      )}
     </ul>
   );
 }
@@ -218,10 +223,14 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   const scope = useScope();
   const source = listOf(live);
   const [typed, setTyped] = useState<Typed | null>(null);
-  const [at, setAt] = useState(0);
+  /** The entry that the agent has chosen with the arrow keys. */
+  const [chosen, setChosen] = useState<number>();
   /** The responses that match; null until that is known. */
   const [matches, setMatches] = useState<readonly Canned[] | null>(null);
   const list = matches ?? [];
+  const sends = enterSends(usePrefs(), row) && !touch();
+  /** The entry that Enter takes; -1 if there is none. */
+  const at = chosen ?? (typed && asksForFirst(typed, list[0], sends) ? 0 : -1);
   /** Position of the slash at which Escape was pressed; it stays ordinary text. */
   const [gone, setGone] = useState(-1);
   /** The word at which Enter was pressed before its articles had arrived. */
@@ -258,7 +267,7 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     const next = word();
     if (next?.from === typed?.from && next?.word === typed?.word) return;
     setTyped(next);
-    setAt(0);
+    setChosen(undefined);
     if (next?.word !== awaited) setAwaited(undefined);
     if (next?.from !== typed?.from) setMatches(null);
     if (!next) setGone(-1);
@@ -301,7 +310,7 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
       (found) => {
         const field = box.current;
         if (!field?.value.startsWith(`/${of.word}`, of.from)) return;
-        if (found[0]) pick(found[0], of);
+        if (found[0] && asksForFirst(of, found[0], sends)) pick(found[0], of);
         else setAwaited(of.word);
       },
       () => setGone(of.from),
@@ -336,7 +345,7 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   const arrived = searches && !pending && typed.word === awaited;
   const readFirst = useEffectEvent(() => {
     setAwaited(undefined);
-    if (articles[0]) read(articles[0]);
+    if (articles[0] && at === 0) read(articles[0]);
   });
   useEffect(() => {
     if (arrived) readFirst();
@@ -344,7 +353,6 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   const options = list.length + articles.length;
   const open = active && options > 0;
   const unmatched = active && matches !== null && !pending && options === 0;
-  const sends = enterSends(usePrefs(), row) && !touch();
   const keys = (e: KeyboardEvent): boolean => {
     const modEnter = e.key === 'Enter' && (e.ctrlKey || e.metaKey);
     const chooses = modEnter || ((e.key === 'Enter' || e.key === 'Tab') && !e.shiftKey);
@@ -353,19 +361,24 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     const known = now && source.known(now.word);
     const left =
       e.key === 'Tab' && !e.shiftKey && box.current ? unfilled(box.current.value, box.current.selectionEnd) : undefined;
-    const article = now && now.word === typed?.word && articles[at - list.length];
+    const shown = now !== null && now.word === typed?.word;
+    const article = shown && articles[at - list.length];
+    const response =
+      now && known?.[shown && chosen !== undefined ? chosen : asksForFirst(now, known[0], sends) ? 0 : -1];
+    // The agent has seen that nothing matches, or a list that her sentence has opened by chance.
+    const isText = unmatched || (open && typed.from > 0);
     if (article) read(article);
     else if (now && now.from !== gone && !known) {
       // Enter inserts a line break here and does not choose a response.
       if (e.key === 'Enter' && !sends && !modEnter) return false;
       hurry(now);
-    } else if (now && now.from !== gone && known?.[0]) pick((now.word === typed?.word && known[at]) || known[0], now);
+    } else if (now && now.from !== gone && response) pick(response, now);
     // A mistyped short name must not reach the customer.
-    else if (now && now.from !== gone && e.key === 'Enter' && (sends || (modEnter && !unmatched))) {
+    else if (now && now.from !== gone && e.key === 'Enter' && (sends || (modEnter && !isText))) {
       look();
       setAwaited(now.word);
     } else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
-      setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + options) % options);
+      setChosen(e.key === 'ArrowDown' ? (at + 1) % options : (at > 0 ? at : options) - 1);
     else if (active && e.key === 'Escape') setGone(typed.from);
     else if (left) box.current!.setSelectionRange(left.from, left.to);
     else return false;

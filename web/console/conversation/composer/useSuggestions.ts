@@ -16,7 +16,8 @@ export function useListbox(box: RefObject<HTMLTextAreaElement | null>, id: strin
   useEffect(() => {
     const field = box.current;
     if (!field || !open) return;
-    const names = { 'aria-controls': id, 'aria-activedescendant': `${id}-${at}`, 'aria-autocomplete': 'list' };
+    const active = at >= 0 && { 'aria-activedescendant': `${id}-${at}` };
+    const names = { 'aria-controls': id, 'aria-autocomplete': 'list', ...active };
     for (const [name, value] of Object.entries(names)) field.setAttribute(name, value);
     return () => Object.keys(names).forEach((name) => field.removeAttribute(name));
   }, [box, id, at, open]);
