@@ -76,6 +76,7 @@ function QueueLine({ q }: { q: QueueView }) {
           ) : (
             rich(t('oldestWaiting', { time: clock(wait) }), { n: <b>{q.waiting}</b> })
           )}
+          {q.waiting > 0 && q.tickets ? <span className="meta also">{t('ticketsWait', { n: q.tickets })}</span> : null}
         </span>
         <Icon name="cright" className="sm" />
       </Link>

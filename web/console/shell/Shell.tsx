@@ -358,7 +358,7 @@ function QueueLinks() {
   useWatchOfWaiting();
   const members = useLiveState((s) => s.properties?.members);
   const list = [
-    ...(queues ?? active.map((q) => ({ ...q, waiting: undefined, oldest_since: undefined, accepting: 0 }))),
+    ...(queues ?? active.map((q) => ({ ...q, waiting: undefined, tickets: 0, oldest_since: undefined, accepting: 0 }))),
   ];
   const own = (q: { id: string }) => Number(members?.[q.id]?.includes(live.session.agent.id) ?? false);
   if (list.length > QUEUES_MOST) list.sort((a, b) => own(b) - own(a));
@@ -377,24 +377,23 @@ function QueueLinks() {
           q.oldest_since !== undefined &&
           !unattendable(q) &&
           lateness(now - q.oldest_since, replyLimit(queues, q.id)) === 'bad';
+        const n = (q.waiting ?? 0) + (q.tickets ?? 0);
         return (
           <Link
             key={q.id}
             className="nav"
             to={`/queues/${q.id}`}
             aria-current={q.id === at ? 'page' : undefined}
-            title={
-              q.waiting === undefined ? q.name : t(late ? 'queueTipLate' : 'queueTip', { queue: q.name, n: q.waiting })
-            }
+            title={q.waiting === undefined ? q.name : t(late ? 'queueTipLate' : 'queueTip', { queue: q.name, n })}
           >
             <Icon name="stNew" />
             <span dir="auto">{q.name}</span>
             {q.waiting === undefined ? (
               <span className="count">{UNKNOWN}</span>
             ) : (
-              <span key={q.waiting} className={`count ${late ? 't-bad' : ''}`}>
+              <span key={n} className={`count ${late ? 't-bad' : ''}`}>
                 {late && <Icon name="oct" className="sm" />}
-                {q.waiting}
+                {n}
                 <span className="vh"> {t(late ? 'waitingAfterLate' : 'waitingAfter')}</span>
               </span>
             )}
