@@ -23,6 +23,7 @@ test('ci: a ticket with three fields is found when an agent signs in, and answer
   jonas = await place.agent(1);
   const waiting = jonas.page.getByRole('region', { name: 'Waiting for you' });
   await waiting.getByText('Boots in 43').waitFor();
+  await jonas.page.locator('a.nav[href*="/queues/"]', { hasText: /\D1 waiting/ }).waitFor();
   await accessible(jonas, 'what waits');
   if (process.env.SHOTS) await jonas.page.screenshot({ path: `${process.env.SHOTS}/home.png` });
   await jonas.page.getByRole('link', { name: 'Waiting for you' }).click();
@@ -35,6 +36,14 @@ test('ci: a ticket with three fields is found when an agent signs in, and answer
   await jonas.box.fill('Dear Anna,');
   await jonas.box.press('Enter');
   assert.equal(await jonas.box.inputValue(), 'Dear Anna,\n', 'Enter begins a line');
+  const actions = [{ do: 'set_status', value: 'resolved' }];
+  await admin.call('put_answer', { short: 'holiday', text: 'Have a nice day', scope: 'everyone', actions });
+  await jonas.box.fill('They cost 12 EUR /day');
+  await jonas.page.getByRole('option', { name: /^\/holiday/ }).waitFor();
+  await jonas.box.press('Enter');
+  assert.equal(await jonas.box.inputValue(), 'They cost 12 EUR /day\n', 'a slash in a sentence is text');
+  await jonas.box.fill('');
+  await jonas.page.locator('a.cv', { hasText: 'Boots in 43' }).waitFor();
   await jonas.say('Yes, they do.');
   await jonas.line('Yes, they do.').waitFor();
   // The page shows the reply before the server has stored it.

@@ -8,6 +8,7 @@ import { oneLine } from '../format/text';
 import { lasted } from '../format/units';
 import { t as main } from '../i18n';
 import { useLive, useNow } from '../session/context';
+import { nextDue } from '../session/me';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { When } from '../ui/When';
@@ -25,7 +26,7 @@ function Lasted({ row, idle = false }: { row: ListRow; idle?: boolean }) {
 
 /** The time until the next target of a conversation is due, or how late it is. */
 function TimeLeft({ row }: { row: ListRow }) {
-  const left = Math.min(row.reply_due ?? Infinity, row.resolve_due ?? Infinity) - useNow(1_000);
+  const left = nextDue(row) - useNow(1_000);
   if (left === Infinity) return null;
   return (
     <>
@@ -96,19 +97,20 @@ export function AllRow({
             <TimeLeft row={row} />
           </span>
         )}
-        {row.subject && row.last && (
-          <span className={has('subject') ? 'off' : undefined}>
-            <bdi>{row.subject}</bdi>
-            {' · '}
+        {row.subject && (
+          <span className={has('subject') ? 'sj off' : 'sj'}>
+            <bdi>{row.subject}</bdi>{' '}
           </span>
         )}
-        {by && <bdi>{by}</bdi>}
-        {row.last?.file && (
-          <>
-            <Icon name="clip" className="sm" />{' '}
-          </>
-        )}
-        {row.last?.deleted ? main('messageDeleted') : row.last ? oneLine(row.last.text) : (row.subject ?? ' ')}
+        <span className="cut">
+          {by && <bdi>{by}</bdi>}
+          {row.last?.file && (
+            <>
+              <Icon name="clip" className="sm" />{' '}
+            </>
+          )}
+          {row.last?.deleted ? main('messageDeleted') : row.last ? oneLine(row.last.text) : ' '}
+        </span>
       </span>
       <span className={`sub who ${columns && !has('served') ? 'off' : ''}`}>
         {(!columns || has('served')) && <InboxTag id={row.inbox} />}

@@ -9,10 +9,11 @@ import { byCustomer, nameOf, online, onlineGlyph, writer } from '../conversation
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { clock, moment } from '../format/clock';
 import { oneLine } from '../format/text';
+import { lasted } from '../format/units';
 import { t } from '../i18n';
 import { ROOT } from '../root';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { replyDue } from '../session/me';
+import { nextDue, replyDue } from '../session/me';
 import { SideMark } from '../side/lazySide';
 import { threadWithNews } from '../side/threads';
 import { Avatar } from '../ui/Avatar';
@@ -299,10 +300,29 @@ function useSwipe(run: (() => void) | undefined) {
 function Clock({ row, group }: { row: Row; group: string }) {
   // A conversation that was answered while the order is held shows a time instead of a wait.
   if (group === 'reply' && row.unanswered_since !== undefined && row.kind !== 'ticket') return <Wait row={row} />;
+  const due = row.kind === 'ticket' && group !== 'done' ? nextDue(row) : Infinity;
+  if (due < Infinity) return <Deadline due={due} warn={replyDue(row).warn} />;
   const when = <When at={group === 'done' ? (row.ended_at ?? since(row)) : since(row)} />;
   // Among the waits of chats, a bare time of day would be read as a wait.
   const amongWaits = group === 'reply' && needsAgent(row);
   return <span className="tm">{amongWaits ? <span>{rich(t('sinceTime'), { time: when })}</span> : when}</span>;
+}
+
+/** From this time on, the distance to a deadline is given in days. */
+const IN_DAYS_MS = 48 * 3_600_000;
+
+/** The time until the next target of a ticket is due, or how late the ticket is. */
+function Deadline({ due, warn }: { due: number; warn: number }) {
+  const now = useNow(1_000);
+  const tone = now >= due ? 'bad' : now >= warn ? 'warn' : '';
+  const apart = Math.abs(due - now);
+  const time = apart < IN_DAYS_MS ? clock(apart) : lasted(apart);
+  return (
+    <span className={`tm ${tone && `t-${tone}`}`} title={moment(due)}>
+      {tone && <Icon name={tone === 'bad' ? 'oct' : 'clock'} />}
+      {now < due ? t('dueIn', { time }) : t('lateBy', { time })}
+    </span>
+  );
 }
 
 function Wait({ row }: { row: Row }) {
@@ -335,10 +355,17 @@ function Snippet({ row, peek, typing, draft }: { row: Row; peek: string | undefi
       </span>
     );
   if (typing) return <span className="sn cut typing">{t('typing')}</span>;
+  const subject = row.subject && (
+    <>
+      <span className="sj">{row.subject}</span>
+      {' · '}
+    </>
+  );
   if (draft.trim() !== '')
     return (
       <span key="draft" className="sn cut" dir="auto">
-        <bdi className="t-warn">{t('draft')}</bdi> {oneLine(draft)}
+        <bdi className="t-warn">{t('draft')}</bdi> {subject}
+        {oneLine(draft)}
       </span>
     );
   const news = threadWithNews(row);
@@ -360,6 +387,7 @@ function Snippet({ row, peek, typing, draft }: { row: Row; peek: string | undefi
   // creates a new element for another author, because the old text would otherwise shift behind the name.
   return (
     <span key={by} className="sn cut" dir="auto">
+      {subject}
       {by && (
         <>
           <bdi>{by.trimEnd()}</bdi>{' '}

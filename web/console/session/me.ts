@@ -70,6 +70,10 @@ export function replyDue({
   return { warn, due };
 }
 
+/** When the next SLA target of a conversation is due. Infinity: it has none. */
+export const nextDue = (row: { reply_due?: number; resolve_due?: number }): number =>
+  Math.min(row.reply_due ?? Infinity, row.resolve_due ?? Infinity);
+
 /** The effective presence: an agent without a connection gets no conversation, whatever they chose. */
 export function effectivePresence({ connected, presence }: AgentView): Presence {
   return connected ? presence : 'offline';
