@@ -73,7 +73,7 @@ type Agents struct {
 	Supervisors bool     `json:"supervisors,omitempty" doc:"only supervisors and administrators"`
 	CanReply    bool     `json:"can_reply,omitempty" doc:"only those whose role allows answering customers"`
 	IDs         []string `json:"ids,omitempty" doc:"at most 500"`
-	MentionedIn string   `json:"mentioned_in,omitempty" doc:"this text has the name after an @"`
+	MentionedIn string   `json:"mentioned_in,omitempty" doc:"this text has the name after an @; for a first name alone, up to two agents who have it"`
 	Deactivated bool     `json:"deactivated,omitempty" doc:"also those who are deactivated"`
 	After       string   `json:"after,omitempty" doc:"the id of the last agent of the previous page"`
 	Limit       int      `json:"limit,omitempty" doc:"50 by default, at most 200"`

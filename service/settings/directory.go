@@ -3,6 +3,8 @@ package settings
 import (
 	"cmp"
 	"context"
+	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -191,13 +193,43 @@ func (svc *Service) findAgents(_ context.Context, x *service.Exec, b *protocol.A
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	ids, queues, mentions := setOf(b.IDs), setOf(b.Queues), afterEachAt(b.MentionedIn)
+	ids, queues, mentions := setOf(b.IDs), setOf(b.Queues), d.mentionedIn(b.MentionedIn)
 	found, more := d.find(from, limit, func(a *listedAgent) bool {
 		return (b.Deactivated || !a.Deactivated) && strings.Contains(a.words, word) && (len(ids) == 0 || ids[a.ID]) && (len(queues) == 0 || a.servesOneOf(queues)) &&
 			(b.Team == "" || slices.Contains(a.Teams, b.Team)) && (!b.Supervisors || a.Role != service.Agent.String()) && (!b.CanReply || !a.CannotReply) &&
-			(b.MentionedIn == "" || slices.ContainsFunc(mentions, func(rest string) bool { return strings.HasPrefix(rest, a.Name) }))
+			(b.MentionedIn == "" || mentions[a.ID])
 	})
 	return &protocol.AgentsOK{Agents: found, More: more}, nil
+}
+
+// firstWord matches the first word of a name, as web/console/conversation/mentions.ts does.
+var firstWord = regexp.MustCompile(`^[\pL\pM\d_-]+(?:['’.][\pL\pM\d_-]+)*`)
+
+// mentionedIn returns the ids of the agents whose names follow an @ in a text. For an @ without a whole name, it returns
+// up to two active agents with that first name, which tells the caller whether the first name is unique.
+func (d *directory) mentionedIn(text string) map[string]bool {
+	ids := map[string]bool{}
+	for _, rest := range afterEachAt(text) {
+		word := spelling.Search(firstWord.FindString(rest))
+		var named, namesakes []string
+		hasWholeName := false
+		for _, a := range d.agents {
+			name := a.words[1:]
+			mayBeMeant := word != "" && !a.Deactivated && strings.HasPrefix(name, word) && firstWord.FindString(name) == word
+			switch {
+			case strings.HasPrefix(rest, a.Name):
+				named = append(named, a.ID)
+				hasWholeName = hasWholeName || mayBeMeant
+			case mayBeMeant && len(namesakes) < 2:
+				namesakes = append(namesakes, a.ID)
+			}
+		}
+		if !hasWholeName {
+			named = append(named, namesakes...)
+		}
+		maps.Copy(ids, setOf(named))
+	}
+	return ids
 }
 
 // afterEachAt returns the rest of the text after each @.

@@ -48,6 +48,8 @@ func TestAgentsAreFoundPageByPage(t *testing.T) {
 			"[Temp 001] false":                   {IDs: []string{ids[1], ids[6]}},
 			"[Temp Żółć] false":                  {Text: "zolc", Deactivated: true},
 			"[Temp 003 Temp 005] false":          {MentionedIn: "Temp 001, a@b.example and @Temp 005 (@Temp 003)"},
+			"[Marta Kowalczyk] false":            {MentionedIn: "@marta, please look. @Mart and @Marta-Lena do not exist"},
+			"[Temp 000 Temp 001] false":          {MentionedIn: "@Temp, please look"},
 			"[] false":                           {Text: "emp"},
 		} {
 			if ok := Do[protocol.AgentsOK](marta, "agents", q); fmt.Sprint(namesOf(ok.Agents), ok.More) != want {

@@ -5488,7 +5488,7 @@ export interface components {
              * @description 50 by default, at most 200
              */
             limit?: number;
-            /** @description this text has the name after an @ */
+            /** @description this text has the name after an @; for a first name alone, up to two agents who have it */
             mentioned_in?: string;
             /** @description members of one of these queues */
             queues?: string[];
