@@ -2,11 +2,11 @@ import type { Inbox, Start } from '@parley/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
 import { oct } from '../kit/icons';
-import { losesDigits } from '../kit/number';
+import { readNumber } from '../kit/number';
 import { answerWords, availabilityWords } from './availability';
 import { emailFault } from './format';
 import { useCalm, useEffectEvent } from './hooks';
-import { autoDir, errorText, number, t } from './i18n';
+import { autoDir, errorText, i18n, number, t } from './i18n';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
 import type { Session } from './session';
@@ -370,10 +370,8 @@ function read(
       : {};
   if (key === 'email') return { fault: emailFault(text) };
   if (type === 'number') {
-    const digits = text.replace(',', '.');
-    if (losesDigits(digits)) return { fault: t('numberLong') };
-    const n = Number(digits);
-    return Number.isFinite(n) ? { value: n } : { fault: t('aNumber') };
+    const reading = readNumber(text, i18n.locale);
+    return reading.fault ? { fault: t(reading.fault, reading.choices) } : { value: Number(reading.digits) };
   }
   if (type === 'link') {
     const address = /^https?:\/\//i.test(text) ? text : `https://${text}`;

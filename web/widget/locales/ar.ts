@@ -32,6 +32,7 @@ export const ar = {
   boxMissing: 'حدّد هذه الخانة للمتابعة',
   aNumber: 'هذا ليس رقمًا',
   numberLong: 'خانات هذا الرقم كثيرة جدًا',
+  numberUnclear: 'يمكن قراءة هذا الرقم بطريقتين. اكتب {whole} أو {fraction}',
   anAddress: 'العنوان يشبه https://example.com',
   topicMissing: 'اختر موضوعًا ليرد عليك الفريق المناسب',
   consentMissing: 'نحتاج إلى موافقتك لبدء المحادثة',

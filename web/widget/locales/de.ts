@@ -32,6 +32,7 @@ export const de = {
   boxMissing: 'Kreuzen Sie das an, um fortzufahren',
   aNumber: 'Das ist keine Zahl',
   numberLong: 'Diese Zahl hat zu viele Stellen',
+  numberUnclear: 'Diese Zahl ist nicht eindeutig. Schreiben Sie {whole} oder {fraction}',
   anAddress: 'Eine Adresse sieht aus wie https://example.com',
   topicMissing: 'Wählen Sie ein Thema, damit das richtige Team antwortet',
   consentMissing: 'Ohne Ihre Einwilligung können wir den Chat nicht beginnen',

@@ -36,6 +36,7 @@ export const en = {
   boxMissing: 'Check this box to go on',
   aNumber: 'This is not a number',
   numberLong: 'This number has too many digits',
+  numberUnclear: 'This number can be read in two ways. Write {whole} or {fraction}',
   anAddress: 'An address looks like https://example.com',
   topicMissing: 'Choose a topic, so that the right team answers',
   consentMissing: 'We need your consent to start the chat',

@@ -32,6 +32,7 @@ export const es = {
   boxMissing: 'Marca esta casilla para continuar',
   aNumber: 'Esto no es un número',
   numberLong: 'Este número tiene demasiadas cifras',
+  numberUnclear: 'Este número se puede leer de dos maneras. Escribe {whole} o {fraction}',
   anAddress: 'Una dirección es como https://example.com',
   topicMissing: 'Elige un tema para que responda el equipo adecuado',
   consentMissing: 'Necesitamos tu consentimiento para empezar el chat',

@@ -32,6 +32,7 @@ export const fr = {
   boxMissing: 'Cochez cette case pour continuer',
   aNumber: 'Ce n’est pas un nombre',
   numberLong: 'Ce nombre a trop de chiffres',
+  numberUnclear: 'Ce nombre peut se lire de deux façons. Écrivez {whole} ou {fraction}',
   anAddress: 'Une adresse ressemble à https://example.com',
   topicMissing: 'Choisissez un sujet, pour que la bonne équipe réponde',
   consentMissing: 'Il nous faut votre accord pour commencer le chat',

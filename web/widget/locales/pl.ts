@@ -32,6 +32,7 @@ export const pl = {
   boxMissing: 'Zaznacz to pole, aby przejść dalej',
   aNumber: 'To nie jest liczba',
   numberLong: 'Ta liczba ma za dużo cyfr',
+  numberUnclear: 'Tę liczbę można odczytać na dwa sposoby. Wpisz {whole} lub {fraction}',
   anAddress: 'Adres wygląda tak: https://example.com',
   topicMissing: 'Wybierz temat, aby odpowiedział właściwy zespół',
   consentMissing: 'Aby zacząć czat, potrzebujemy Twojej zgody',
