@@ -46,7 +46,8 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "archived", Type: Flag, Since: 7,
 		Section: "work", Label: "Archive inbox", TakesEffect: atOnce,
 		Hint: "Remove the chat from your sites and keep its past conversations.",
-		Doc: "The chat no longer appears on your sites, and no new conversations start. " +
+		Doc: "No new conversations start. The chat appears on your sites only for customers who can still write in " +
+			"a conversation or have an unread answer. " +
 			"The inbox must have no open conversations, no incoming e-mail and no messaging channel."},
 	{Name: "anonymous", Type: Flag,
 		Section: "form", Label: "Allow anonymous chats", Hint: "Customers can start without giving their name and e-mail address.", Doc: "Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them.", TakesEffect: atOnce},
@@ -56,8 +57,9 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		Section: "privacy", Label: "Token issuer", Doc: "Only tokens with this value in the claim iss are accepted.", TakesEffect: nextLoad},
 	{Name: "remember_on_site", Type: Flag, Since: 6,
 		Section: "privacy", Label: "Remember visitors on your site",
-		Hint:        "Safari otherwise forgets anonymous visitors. Your site’s scripts can read what is stored.",
-		Doc:         "Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key.",
+		Hint: "Safari otherwise forgets anonymous visitors. Your site’s scripts can read what is stored.",
+		Doc: "Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. " +
+			"In a private window it also stores what a customer has not sent yet. Every script on your site can read both.",
 		TakesEffect: nextLoad},
 	{Name: "peek", Type: Flag,
 		Section: "privacy", Label: "Typing preview", Hint: "Agents see messages while customers type them. Not allowed in every country.", Doc: "Agents see a customer’s text before it is sent, and the form says so. Not every country allows this.", TakesEffect: nextLoad},

@@ -10442,7 +10442,7 @@ export interface components {
             address_starts?: number;
             /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
-            /** @description The chat no longer appears on your sites, and no new conversations start. The inbox must have no open conversations, no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
+            /** @description No new conversations start. The chat appears on your sites only for customers who can still write in a conversation or have an unread answer. The inbox must have no open conversations, no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
             archived?: boolean;
             /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
@@ -10601,7 +10601,7 @@ export interface components {
             redact?: string[];
             /** @description Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is. */
             redact_patterns?: string[];
-            /** @description Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key. A change without this field leaves it as it is. */
+            /** @description Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. In a private window it also stores what a customer has not sent yet. Every script on your site can read both. A change without this field leaves it as it is. */
             remember_on_site?: boolean;
             /**
              * Format: int32
@@ -12656,7 +12656,7 @@ export interface components {
             address_starts?: number;
             /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
-            /** @description The chat no longer appears on your sites, and no new conversations start. The inbox must have no open conversations, no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
+            /** @description No new conversations start. The chat appears on your sites only for customers who can still write in a conversation or have an unread answer. The inbox must have no open conversations, no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
             archived?: boolean;
             /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
@@ -12820,7 +12820,7 @@ export interface components {
             redact?: string[];
             /** @description Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is. */
             redact_patterns?: string[];
-            /** @description Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key. A change without this field leaves it as it is. */
+            /** @description Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. In a private window it also stores what a customer has not sent yet. Every script on your site can read both. A change without this field leaves it as it is. */
             remember_on_site?: boolean;
             /**
              * Format: int32
