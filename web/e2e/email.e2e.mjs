@@ -128,7 +128,6 @@ test('ci: a mailbox whose senders nobody checks needs attention until its server
   await shot(boss, 'unchecked-wall');
   await page.getByRole('link', { name: /^E-mail settings/ }).click();
   await page.getByText(/^No server is set to check senders/).waitFor();
-  await page.getByRole('heading', { name: 'Receiving by HTTP' }).click();
   const push = page.getByRole('group', { name: 'Receiving by HTTP' });
   await push.getByLabel('Name of the server that checks senders').fill('mx.shop.example');
   await accessible(boss, 'the check of senders');
