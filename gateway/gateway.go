@@ -101,7 +101,7 @@ func New(o Options) *Gateway {
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
 	g.mux.HandleFunc("GET /proactive-shown.js", g.proactiveShown)
 	g.mux.HandleFunc("GET /chat/{inbox}", g.hosted)
-	helpcentre.Register(g.mux, s.Articles, limits.PagesMinute, o.Registerer)
+	helpcentre.Register(g.mux, s.Articles, o.Files, limits.PagesMinute, o.Registerer)
 	g.mux.HandleFunc("/", g.pages)
 	return g
 }

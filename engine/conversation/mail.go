@@ -32,6 +32,7 @@ const (
 	MailWithheld = "mail_withheld" // it was waiting in a backup, and the restored centre was resumed without it
 	MailGivenUp  = "mail_given_up" // the server could not be used for five days
 	MailNoURL    = "mail_no_url"   // it needs a link, and the node has no public URL
+	MailNoFile   = "mail_no_file"  // one of its files cannot be read
 )
 
 // mailLedger is what a conversation knows of its e-mails. Its fields are those of conv.MailLedger.

@@ -27,11 +27,11 @@ const (
 )
 
 //go:embed *.html *.css
-var files embed.FS
+var assets embed.FS
 
 var templates = template.Must(template.New("page.html").
 	Funcs(template.FuncMap{"direction": locale.Direction, "nativeName": nativeName}).
-	ParseFS(files, "*.html", "*.css"))
+	ParseFS(assets, "*.html", "*.css"))
 
 // page is what the template shows.
 type page struct {

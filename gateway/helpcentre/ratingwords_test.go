@@ -4,7 +4,7 @@ import "testing"
 
 func TestRatingPageHasEveryLanguage(t *testing.T) {
 	for _, w := range catalogues {
-		if ratingCatalogues[w.Tag].Send == "" {
+		if ratingCatalogues[w.Tag].Send == "" || fileCatalogues[w.Tag].Deleted == "" {
 			t.Errorf("no texts in %s", w.Tag)
 		}
 	}

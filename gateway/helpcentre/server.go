@@ -1,5 +1,6 @@
-// Package helpcentre serves the public pages of articles and ratings. They have no scripts and set
-// no cookies. Their links are relative, because a proxy may serve them below a path.
+// Package helpcentre serves the public pages of articles and ratings, and the files to which e-mails link.
+// The pages have no scripts and set no cookies. Their links are relative, because a proxy may serve
+// them below a path.
 package helpcentre
 
 import (
@@ -16,9 +17,11 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"parley/engine/id"
+	"parley/gateway/files"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/service/articles"
+	"parley/service/filelink"
 	"parley/service/limit"
 )
 
@@ -31,6 +34,7 @@ const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' da
 // server caches the pages, and limits the requests of each address.
 type server struct {
 	svc      *articles.Service
+	files    *files.Store
 	cache    pageCache
 	voters   voters
 	requests limit.Buckets[netip.Addr]
@@ -38,14 +42,14 @@ type server struct {
 	answers  *prometheus.CounterVec
 }
 
-// Register adds the routes below /articles/ and /rate/.
+// Register adds the routes below /articles/, /rate/ and /files/.
 // perMinute limits the requests of one address.
-func Register(mux *http.ServeMux, svc *articles.Service, perMinute int, r prometheus.Registerer) {
-	s := &server{svc: svc, cache: pageCache{MaxAge: pagesFor, MaxCost: pageCacheBytes}}
+func Register(mux *http.ServeMux, svc *articles.Service, store *files.Store, perMinute int, r prometheus.Registerer) {
+	s := &server{svc: svc, files: store, cache: pageCache{MaxAge: pagesFor, MaxCost: pageCacheBytes}}
 	s.answers = promauto.With(r).NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_public_pages_total",
-		Help: "Requests for public pages of articles and ratings by how they ended: " +
-			"cached, rendered, rated or the code of the error.",
+		Help: "Requests for public pages of articles and ratings, and for linked files, by how they ended: " +
+			"cached, rendered, rated, file or the code of the error.",
 	}, []string{"result"})
 	s.requests.Rate = float64(perMinute) / 60
 	s.requests.Burst = max(1, perMinute/6)
@@ -57,6 +61,7 @@ func Register(mux *http.ServeMux, svc *articles.Service, perMinute int, r promet
 	mux.HandleFunc("POST /articles/{inbox}/{article}", s.vote)
 	mux.HandleFunc("GET /rate/{token...}", s.serveRating)
 	mux.HandleFunc("POST /rate/{token...}", s.serveRating)
+	mux.HandleFunc("GET "+filelink.Path+"{token...}", s.serveFile)
 }
 
 func (s *server) serve(w http.ResponseWriter, r *http.Request) {

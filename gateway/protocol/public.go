@@ -120,7 +120,7 @@ type PublicKindSet struct {
 type PublicMail struct {
 	Kind  string `json:"kind" class:"plain" public:"true" enum:"unread,transcript,side,rating,code,returned" doc:"replies that the customer has not read, a transcript, a message of a side conversation, a request for a rating, a verification code, or an e-mail that came back"`
 	State string `json:"state" class:"plain" public:"true" enum:"requested,sent,failed,needless,delayed" doc:"needless: the customer has read everything before it was sent; delayed: it could not be sent yet"`
-	Why   string `json:"why,omitempty" class:"plain" public:"true" enum:"mail_refused,mail_returned,mail_rejected,mail_given_up,mail_off,mail_withheld,mail_no_url" doc:"of failed"`
+	Why   string `json:"why,omitempty" class:"plain" public:"true" enum:"mail_refused,mail_returned,mail_rejected,mail_given_up,mail_off,mail_withheld,mail_no_url,mail_no_file" doc:"of failed"`
 }
 
 // PublicNothing is the empty body of kinds that this gateway does not know (other).

@@ -117,6 +117,16 @@ func (f *failure) final() bool {
 	return said != nil && !said.Temporary() && !f.ofAccount() && (f.step == stepSender || f.step == stepRecipient || f.step == stepContent)
 }
 
+// tooLarge reports whether the server refuses the e-mail because of its size. The code 552 with another status
+// is also the answer to a file that the server's policy forbids.
+func (f *failure) tooLarge() bool {
+	if !f.final() || f.step != stepContent {
+		return false
+	}
+	said := f.answer()
+	return status(said) == "5.3.4" || status(said) == "5.2.3" || said.Code == 552 && said.EnhancedCode[1] <= 0
+}
+
 // ofAddress reports whether a final refusal says that the recipient's address is wrong. One by a policy (5.7.x) does not.
 func (f *failure) ofAddress() bool {
 	return f.final() && f.step == stepRecipient && f.answer().EnhancedCode[1] != 7

@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"io"
 	"log/slog"
 	"net"
 	"net/url"
@@ -35,7 +34,6 @@ const (
 	attemptIn = 20 * time.Minute   // with a connection; the server may take 12 min to answer
 	fileIn    = 10 * time.Minute   // how long an e-mail waits for a file that no node has
 	tellAfter = 5 * time.Minute    // the conversation shows an e-mail whose next attempt is later than this; many servers refuse the first attempt
-	mostFiles = 10 << 20           // bytes in one e-mail; further files are listed by name only
 	page      = 1000               // events read at a time
 	window    = 2000               // e-mails of one inbox that a shard repeats; a full mailbox may defer one for days
 )
@@ -58,7 +56,7 @@ type Options struct {
 	Resolver Resolver        // for the test of an account; nil: that of the system
 	Now      func() time.Time
 	Zone     func(name string) *time.Location
-	ChatURL  string // public address of the server, for links to the hosted page of an inbox; empty = none
+	ChatURL  string // public address of the server, for links to files and pages; empty = none
 	Logger   *slog.Logger
 
 	Clustered bool                      // other nodes send by the same accounts
@@ -146,11 +144,11 @@ func (s *Sender) attempt(ctx context.Context, source id.Ref, seq uint64, e entit
 		return s.attemptSide(ctx, c, source, e.Target.ID, m)
 	}
 	mail, upto, err := s.compose(ctx, c, source.ID, e.Target.ID, m)
-	if errors.Is(err, actors.ErrStoreUnavailable) { // agents see the reason, so it leaves out the address of the store
-		return nil, actors.ErrStoreUnavailable
+	if err != nil {
+		return nil, err
 	}
-	if err != nil || mail == nil {
-		return &conv.Mail{State: conv.MailState_MAIL_NEEDLESS, Upto: m.Upto}, err
+	if mail == nil {
+		return &conv.Mail{State: conv.MailState_MAIL_NEEDLESS, Upto: m.Upto}, nil
 	}
 	if withheld(c, m, mail) {
 		return nil, entity.Refuse(conversation.MailWithheld, "")
@@ -166,7 +164,8 @@ func (s *Sender) attempt(ctx context.Context, source id.Ref, seq uint64, e entit
 		mail.ID = s.derive().MessageID(account.From, s.Backend.Derive("code e-mail", source.ID.Bytes()), seq)
 	}
 	copies := carbonCopies(slices.Concat(mail.Cc, mail.Bcc), s.Now().Sub(time.UnixMilli(m.At)))
-	if err := s.deliver(ctx, e.Target.ID, account, mail, copies...); err != nil {
+	deliver := func() error { return s.deliver(ctx, e.Target.ID, account, mail, copies...) }
+	if err := s.deliverOrLink(mail, source.ID, mail.Messages, deliver); err != nil {
 		return nil, err
 	}
 	s.reportCopies(source, m, copies)
@@ -237,7 +236,7 @@ func (s *Sender) hurried(e entity.Send) {
 }
 
 // compose writes the e-mail that a conversation requests. It returns nil if it has nothing to say any more, and the public number of its last
-// message. Errors: those of the backend.
+// message. Errors: those of addFiles and of the backend.
 func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, inbox id.ID, m *conv.Mail) (*text.Mail, uint64, error) {
 	found, err := s.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: conversationID})
 	if err != nil {
@@ -277,7 +276,8 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 	out.Kind, out.To, out.Date = text.Transcript, m.To, time.UnixMilli(m.At).UTC()
 	if replies {
 		messages = slices.DeleteFunc(messages, func(x text.Message) bool { return x.Customer })
-		if most := min(c.Inbox(inbox).MostMailed(), sameReaders(messages)); len(messages) > most {
+		most := min(c.Inbox(inbox).MostMailed(), sameReaders(messages), s.sendable(messages))
+		if len(messages) > most {
 			messages, upto = messages[:most], messages[most-1].Pub
 		}
 		if len(messages) > 0 {
@@ -288,9 +288,13 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		if ticket {
 			out.Kind = text.Reply
 		}
-		if out.Files, err = s.files(conversationID, messages, s.Now().Sub(time.UnixMilli(m.At)) < fileIn); err != nil {
+		if err := s.addFiles(out, conversationID, messages, s.Now().Sub(time.UnixMilli(m.At)) < fileIn); err != nil {
 			return nil, 0, err
 		}
+	} else {
+		// Any visitor can have a transcript sent to any address, and must not publish own files that way.
+		own := func(x text.Message) bool { return m.ByCustomer && x.Customer }
+		s.linkFiles(out, conversationID, slices.DeleteFunc(slices.Clone(messages), own))
 	}
 	if len(messages) == 0 {
 		return nil, 0, nil
@@ -374,38 +378,4 @@ func (s *Sender) events(ctx context.Context, conversationID id.ID, after, upto u
 		all, after = append(all, some...), some[len(some)-1].Pub
 	}
 	return all, nil
-}
-
-// files reads the files of messages, as far as they fit into an e-mail. The messages name all of them, so one that cannot be read is left
-// out, unless the e-mail can wait, or the object store fails.
-func (s *Sender) files(conversationID id.ID, messages []text.Message, wait bool) ([]text.File, error) {
-	var all []text.File
-	left := int64(mostFiles)
-	for i := range messages {
-		for _, a := range messages[i].Files {
-			if a.Size > left {
-				continue
-			}
-			data, err := s.file(conversationID, a, left)
-			if err != nil && (wait || errors.Is(err, actors.ErrStoreUnavailable)) {
-				return nil, err
-			}
-			if err != nil {
-				s.Logger.Error("an e-mail is sent without a file that cannot be read", "conv", id.Format(id.Conversation, conversationID), "err", err)
-				continue
-			}
-			left -= int64(len(data))
-			all = append(all, text.File{Name: a.Name, Type: a.Type, Data: data})
-		}
-	}
-	return all, nil
-}
-
-func (s *Sender) file(conversationID id.ID, a *conv.Attachment, most int64) ([]byte, error) {
-	f, _, err := s.Backend.Files().Open(conversationID, [32]byte(a.Hash))
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, most))
 }

@@ -47,15 +47,12 @@ func (s *Sender) attemptSide(
 	if withheld(c, m, mail) {
 		return nil, entity.Refuse(conversation.MailWithheld, "")
 	}
-	var err error
-	mail.Files, err = s.files(source.ID, []text.Message{{Files: mail.Side.Files}}, x.age() < fileIn)
-	if errors.Is(err, actors.ErrStoreUnavailable) { // without the address of the store
-		return nil, actors.ErrStoreUnavailable
-	}
-	if err != nil {
+	// The files of quoted messages are sent only if the agent has attached them to this one.
+	own := []text.Message{{Seq: m.Seq, Files: mail.Side.Files}}
+	if err := s.addFiles(mail, source.ID, own, x.age() < fileIn); err != nil {
 		return nil, err
 	}
-	if err := x.deliverToAny(ctx, mail); err != nil {
+	if err := s.deliverOrLink(mail, source.ID, own, func() error { return x.deliverToAny(ctx, mail) }); err != nil {
 		return nil, err
 	}
 	return &conv.Mail{State: conv.MailState_MAIL_SENT}, nil

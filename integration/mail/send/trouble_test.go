@@ -92,6 +92,11 @@ func TestAnswersToAFormerChat(t *testing.T) {
 		t.Errorf("a file that another node may have: %v", err)
 	}
 	s.Now = func() time.Time { return now.Add(fileIn) }
+	_, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4})
+	if refusalCode(err) != conversation.MailNoFile || len(p.mails()) > 0 {
+		t.Errorf("a file that is lost: %v, %d e-mails", err, len(p.mails()))
+	}
+	s.Backend = withFiles{s.Backend}
 	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4}); err != nil {
 		t.Fatal(err)
 	}

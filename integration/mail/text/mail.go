@@ -20,6 +20,7 @@ import (
 
 	"parley/engine/locale"
 	"parley/engine/markup"
+	"parley/engine/msg/conv"
 )
 
 // Kind is what an e-mail is for.
@@ -77,6 +78,7 @@ type Mail struct {
 	Answered     string   // Message-ID of the customer's e-mail that this one answers; empty = none
 	Date         time.Time
 	Files        []File
+	Links        map[*conv.Attachment]string // the addresses of the files that are not attached
 }
 
 // File is an attachment.

@@ -121,7 +121,8 @@ func TestAReplyToATicketIsALetter(t *testing.T) {
 		}},
 		Files: []text.File{{Name: "label.pdf", Data: []byte("x")}},
 	}
-	const letter = written + "\n[large.mp4]\n"
+	m.Links = map[*conv.Attachment]string{m.Messages[0].Files[1]: "https://chat.example/files/a"}
+	const letter = written + "\nDownload large.mp4:\nhttps://chat.example/files/a\n"
 	for template, want := range map[string]string{
 		"": letter + "\nYour shop\n",
 
@@ -130,7 +131,8 @@ func TestAReplyToATicketIsALetter(t *testing.T) {
 	} {
 		m.Template = template
 		_, plain, html := m.Content()
-		if plain != want || strings.Contains(html, "Marta") || strings.Contains(html, "label.pdf") {
+		linked := strings.Contains(html, `<a href="https://chat.example/files/a">Download large.mp4</a>`)
+		if plain != want || !linked || strings.Contains(html, "Marta") || strings.Contains(html, "label.pdf") {
 			t.Errorf("%q\n%s", plain, html)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // Message is a message as an e-mail shows it.
 type Message struct {
-	Pub       uint64
+	Seq, Pub  uint64
 	At        time.Time
 	Author    string // empty = the customer, who gave no name
 	Customer  bool
@@ -50,7 +50,10 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		if p == nil || p.Note || slices.Contains(v.Deleted, e.Seq) {
 			continue
 		}
-		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic() || e.By.IsBot(), Text: p.Text, Choices: p.Choices, Files: p.Attachments}
+		m := Message{
+			Seq: e.Seq, Pub: e.Pub, At: e.At, Author: v.Name, Customer: true,
+			Automatic: e.By.IsAutomatic() || e.By.IsBot(), Text: p.Text, Choices: p.Choices, Files: p.Attachments,
+		}
 		if e.By.IsStaff() || m.Automatic {
 			m.Author, m.Customer = cmp.Or(centre.CustomerReader.AgentName(c.Principal(e.By.ID)), inbox), false
 			m.Cc, m.Bcc = p.People.GetCc(), p.People.GetBcc()
@@ -103,23 +106,17 @@ func (m *Mail) heading(w words, x *Message) string {
 	return line(author) + ", " + x.At.In(cmp.Or(m.Zone, time.UTC)).Format("2006-01-02 15:04")
 }
 
-// body returns the text of a message with its choices and the names of its files. A letter that
-// has a text names only the files that are not attached.
+// body returns the text of a message with its choices and its files. A letter that has a text
+// names only the files that are linked.
 func (m *Mail) body(o markup.Renderer, x *Message) string {
 	body := o.Render(x.Text)
 	for _, c := range x.Choices {
 		body += "\n" + o.Element("div", o.Text("• "+c.Label))
 	}
 	for _, f := range x.Files {
-		if m.Kind != Reply || x.Text == "" || !m.attaches(f) {
-			body += "\n" + o.Element("div", o.Text("["+line(f.Name)+"]"))
+		if m.Kind != Reply || x.Text == "" || m.Links[f] != "" {
+			body += "\n" + m.fileLine(o, f)
 		}
 	}
 	return strings.TrimPrefix(body, "\n")
-}
-
-func (m *Mail) attaches(a *conv.Attachment) bool {
-	return slices.ContainsFunc(m.Files, func(f File) bool {
-		return f.Name == a.Name && int64(len(f.Data)) == a.Size
-	})
 }

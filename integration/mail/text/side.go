@@ -59,7 +59,7 @@ func withNames(p *conv.Posted, c *centre.Config) string {
 func (m *Mail) sideParagraphs(o markup.Renderer, w words) []string {
 	body := o.Render(m.Side.Text)
 	for _, f := range m.Side.Files {
-		body += "\n" + o.Element("div", o.Text("["+line(f.Name)+"]"))
+		body += "\n" + m.fileLine(o, f)
 	}
 	author := o.Text(line(m.Side.Author))
 	reference := "[ref:" + m.Side.Token + "]"

@@ -11347,7 +11347,7 @@ export interface components {
              * @description of failed
              * @enum {string}
              */
-            why?: "mail_refused" | "mail_returned" | "mail_rejected" | "mail_given_up" | "mail_off" | "mail_withheld" | "mail_no_url";
+            why?: "mail_refused" | "mail_returned" | "mail_rejected" | "mail_given_up" | "mail_off" | "mail_withheld" | "mail_no_url" | "mail_no_file";
         };
         MailFinding: {
             /** @enum {string} */

@@ -478,6 +478,7 @@ export const words = {
   mailRejected: 'Der Mailserver lehnt sie ab',
   mailGivenUp: 'Der Mailserver war fünf Tage nicht erreichbar',
   mailOff: 'Der Posteingang hat kein E-Mail-Konto',
+  mailNoFile: 'Eine ihrer Dateien lässt sich nicht lesen',
   mailNoUrl: 'Ihre Links brauchen die Servereinstellung public_url',
   mailWithheld: 'Sie stammt aus einer Sicherung und wurde vielleicht schon vor der Wiederherstellung gesendet',
   sendNow: 'Jetzt senden',

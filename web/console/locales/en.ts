@@ -340,6 +340,7 @@ export const words = {
   mailRejected: 'the mail server refuses it',
   mailGivenUp: 'the mail server could not be reached for five days',
   mailOff: 'the inbox has no e-mail account',
+  mailNoFile: 'one of its files cannot be read',
   mailNoUrl: 'its links need the server setting public_url',
   mailWithheld: 'it comes from a backup, and may have been sent before the restore',
   sendNow: 'Send now',

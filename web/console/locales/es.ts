@@ -468,6 +468,7 @@ export const words = {
   mailRejected: 'el servidor de correo lo rechaza',
   mailGivenUp: 'el servidor de correo no respondió durante cinco días',
   mailOff: 'la bandeja de entrada no tiene cuenta de correo',
+  mailNoFile: 'no se puede leer uno de sus archivos',
   mailNoUrl: 'sus enlaces necesitan el ajuste public_url del servidor',
   mailWithheld: 'procede de una copia de seguridad y puede que se enviara antes de la restauración',
   sendNow: 'Enviar ahora',

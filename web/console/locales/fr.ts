@@ -474,6 +474,7 @@ export const words = {
   mailRejected: 'le serveur de messagerie le refuse',
   mailGivenUp: 'le serveur de messagerie est resté injoignable pendant cinq jours',
   mailOff: 'la boîte de réception n’a pas de compte e-mail',
+  mailNoFile: 'l’un de ses fichiers est illisible',
   mailNoUrl: 'ses liens nécessitent le paramètre public_url du serveur',
   mailWithheld: 'il provient d’une sauvegarde et a peut-être été envoyé avant la restauration',
   sendNow: 'Envoyer maintenant',

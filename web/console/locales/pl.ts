@@ -469,6 +469,7 @@ export const words = {
   mailRejected: 'serwer pocztowy go odrzuca',
   mailGivenUp: 'serwer pocztowy był nieosiągalny przez pięć dni',
   mailOff: 'skrzynka nie ma konta e-mail',
+  mailNoFile: 'nie można odczytać jednego z jego plików',
   mailNoUrl: 'jego linki wymagają ustawienia serwera public_url',
   mailWithheld: 'pochodzi z kopii zapasowej i mógł zostać wysłany przed jej przywróceniem',
   sendNow: 'Wyślij teraz',

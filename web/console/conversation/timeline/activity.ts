@@ -375,6 +375,7 @@ const WHY_FAILED: Record<string, Key> = {
   mail_rejected: 'mailRejected',
   mail_given_up: 'mailGivenUp',
   mail_off: 'mailOff',
+  mail_no_file: 'mailNoFile',
   mail_no_url: 'mailNoUrl',
   mail_withheld: 'mailWithheld',
 };
