@@ -1,12 +1,20 @@
 package conversation
 
 import (
+	"cmp"
+
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/msg/conv"
+	"parley/engine/template"
 )
 
+// BulkVariablesSince is the cluster version from which every node fills in the variables of a bulk reply.
+const BulkVariablesSince = 8
+
 // announce writes a bulk reply (F93). Its author is the system, so it answers nothing and changes no clock.
+// It is an automatic text, so it can have variables and versions for languages.
 //
 // Errors: entity.ErrForbidden, entity.ErrClusterVersion, ErrEnded, ErrTicketInternal, those of CheckPost and checkReply.
 func (d *draft) announce(c *conv.Announce) error {
@@ -25,10 +33,14 @@ func (d *draft) announce(c *conv.Announce) error {
 	case d.internal():
 		return ErrTicketInternal
 	}
-	if err := CheckPost(&conv.Post{Text: c.Text}); err != nil {
+	values := d.variables(d.language, centre.CustomerReader)
+	// As in a canned response, the agent is the one who has written the text. A customer who waits has no other.
+	values.Agent = cmp.Or(centre.CustomerReader.AgentName(d.env.Config.Agent(idOf(c.By))), values.Agent)
+	text := template.Render(c.Text, values)
+	if err := CheckPost(&conv.Post{Text: text}); err != nil {
 		return err
 	}
-	p := &conv.Posted{Text: c.Text, SentBy: c.By, Mailed: d.expectsMail()}
+	p := &conv.Posted{Text: text, SentBy: c.By, Mailed: d.expectsMail()}
 	if refusal := d.checkReply(p); refusal != nil {
 		return refusal
 	}

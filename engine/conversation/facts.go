@@ -185,11 +185,16 @@ func (d *draft) renderIn(language string, r centre.Reader, text string) string {
 	if template.Plain(text) {
 		return text
 	}
+	return clip(template.Render(text, d.variables(language, r)), MaxText)
+}
+
+// variables returns the values of the variables for a reader.
+func (d *draft) variables(language string, r centre.Reader) template.Values {
 	c := d.env.Config
-	return clip(template.Render(text, template.Values{
+	return template.Values{
 		Language: language, Customer: withoutMentions(d.name), Email: withoutMentions(d.email), Number: strconv.FormatUint(d.number, 10),
 		Agent: r.AgentName(c.Agent(d.presentOrLastAgent())), Queue: c.Queue(d.queue).GetName(), Inbox: c.BrandName(c.Inbox(d.inbox)),
-	}), MaxText)
+	}
 }
 
 // withoutMentions breaks the mentions in a text that a customer may have chosen, because a mention gives access.

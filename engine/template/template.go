@@ -44,17 +44,21 @@ func (v *Values) of(name string) (value string, known bool) {
 // Plain reports whether a text has neither variables nor versions, so that Render returns it unchanged.
 func Plain(text string) bool { return !strings.ContainsAny(text, "{[") }
 
-// Render returns the version of a text for the customer. A variable without a value becomes its fallback, or nothing. An unknown one stays.
+// Render returns the version of a text for the customer, with its variables filled in as by Fill.
 func Render(text string, v Values) string {
 	if Plain(text) {
 		return text
 	}
-	return variable.ReplaceAllStringFunc(version(text, v.Language), func(all string) string {
+	return Fill(version(text, v.Language), v, func(value string) string { return value })
+}
+
+// Fill replaces each variable of a text by what escape returns for its value. A variable that has no value or does
+// not exist becomes its fallback, or nothing, so that no customer reads it.
+func Fill(text string, v Values, escape func(value string) string) string {
+	return variable.ReplaceAllStringFunc(text, func(all string) string {
 		m := variable.FindStringSubmatch(all)
-		if value, known := v.of(m[1]); known {
-			return cmp.Or(value, strings.TrimSpace(m[2]))
-		}
-		return all
+		value, _ := v.of(m[1])
+		return escape(cmp.Or(value, strings.TrimSpace(m[2])))
 	})
 }
 

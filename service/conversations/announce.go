@@ -6,8 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"parley/engine/conversation"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/template"
 	"parley/gateway/protocol"
 	"parley/internal/panics"
 	"parley/service"
@@ -41,6 +44,12 @@ func announce(ctx context.Context, x *service.Exec, b *protocol.Announce) (*prot
 	}
 	if r.Err != nil {
 		return nil, r.Err
+	}
+	if name := template.Unknown(text); name != "" {
+		return nil, service.Invalid("text").Say("There is no variable %q.", name)
+	}
+	if template.Other(text) != "" && x.Backend.ClusterVersion() < conversation.BulkVariablesSince {
+		return nil, service.Fault(entity.ErrClusterVersion)
 	}
 	errs := announcement{x, text}.sendAll(ctx, targets)
 	if !slices.ContainsFunc(errs, func(e *protocol.Error) bool { return e == nil || e.Code != protocol.NotFound }) {

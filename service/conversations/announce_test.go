@@ -48,6 +48,29 @@ func TestAnnounceReachesEachConversationOnce(t *testing.T) {
 	})
 }
 
+func TestAnnounceFillsInTheVariablesOfEachCustomer(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		const text = "Hello {{customer.first_name|there}}, this is {{agent.name}} of {{inbox.name}}."
+		named, anonymous, sofia := r.Visitor(1), r.Visitor(2), r.As(service.Supervisor)
+		form := protocol.Ticket{Name: "Cy Young", Email: "cy@example.org", Subject: "Down", Text: "Hello"}
+		ticket := Do[protocol.StartOK](named, "ticket", form).Conv
+		chat := Do[protocol.StartOK](anonymous, "start", protocol.Start{Text: "Hello"}).Conv
+		expectAnnounced(t, "2 sent, 0 repeated", sofia, text, ticket, chat)
+		expectAnnounced(t, "0 sent, 2 repeated", r.As(service.Administrator), text, ticket, chat)
+
+		mistyped := protocol.Announce{Convs: []string{ticket, chat}, Text: "Hello {{customer.firstname}}"}
+		if got := sofia.Call("announce", mistyped).String(); !strings.Contains(got, "invalid") {
+			t.Errorf("a variable that does not exist: %s", got)
+		}
+		for c, want := range map[string]string{ticket: "Hello Cy, this is Sofia of Acme.", chat: "Hello there, this"} {
+			got := sofia.Call("history", protocol.History{Conv: c}).String()
+			if !strings.Contains(got, want) || strings.Contains(got, "{{") {
+				t.Errorf("want %q in %s", want, got)
+			}
+		}
+	})
+}
+
 func TestAnnounceReachesEachCustomerOnce(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		customer, sofia := r.Visitor(1), r.As(service.Supervisor)

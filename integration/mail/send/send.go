@@ -343,7 +343,7 @@ func (s *Sender) base(c *centre.Config, inbox id.ID, v *conv.View) *text.Mail {
 	return &text.Mail{
 		Language: v.Language, Template: i.GetMailText(), Signature: i.GetMailSignature(), Inbox: centre.CustomerReader.InboxName(i), Name: v.Name, Number: v.Number, Subject: v.Subject,
 		Zone: s.Zone(c.Settings.GetZone()), Link: s.link(i, v), Answers: box.GetImap() != nil || box.GetPush() != nil, Colour: i.GetBrand(), Logo: i.GetLogo(),
-		From: box.GetSmtp().GetFrom(), Sender: box.GetSmtp().GetName(),
+		From: box.GetSmtp().GetFrom(), Sender: box.GetSmtp().GetName(), Queue: c.Queue(id.FromBytes(v.Queue)).GetName(),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"io"
 	"mime"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -21,6 +22,7 @@ import (
 	"parley/engine/locale"
 	"parley/engine/markup"
 	"parley/engine/msg/conv"
+	"parley/engine/template"
 )
 
 // Kind is what an e-mail is for.
@@ -57,6 +59,7 @@ type Mail struct {
 	Template  string // empty = the built-in one
 	Signature string
 	Inbox     string // its name for customers
+	Queue     string // of the conversation
 	Name      string // of the customer, or of the agent who is invited
 	Login     string // of that agent
 	Number    uint64 // of the conversation
@@ -150,12 +153,12 @@ func (m *Mail) paragraphs(o markup.Renderer, w words) []string {
 	if m.Kind == Code {
 		return m.codeParagraphs(o)
 	}
-	template := strings.ReplaceAll(m.Template, "\r\n", "\n")
+	layout := strings.ReplaceAll(m.Template, "\r\n", "\n")
 	if m.Kind == Reply {
-		template = cmp.Or(template, letterTemplate)
+		layout = cmp.Or(layout, letterTemplate)
 	}
 	var all []string
-	for p := range strings.SplitSeq(cmp.Or(template, defaultTemplate), "\n\n") {
+	for p := range strings.SplitSeq(cmp.Or(layout, defaultTemplate), "\n\n") {
 		if p = m.paragraph(o, w, strings.Trim(p, "\n")); p != "" {
 			all = append(all, p)
 		}
@@ -213,7 +216,29 @@ func (m *Mail) values(o markup.Renderer, s string) string {
 		place := string(rune(0xe000 + i)) // private use: no mark, and nothing that people type
 		in, back = append(in, values[i], place), append(back, place, o.Text(line(values[i+1])))
 	}
+	s = template.Fill(s, m.variables(), func(value string) string {
+		place := string(rune(0xe000 + len(back)))
+		back = append(back, place, o.Text(line(value)))
+		return place
+	})
 	return strings.NewReplacer(back...).Replace(o.Render(strings.NewReplacer(in...).Replace(s)))
+}
+
+// variables returns the values of the variables of automatic texts, which people also write into signatures.
+func (m *Mail) variables() template.Values {
+	v := template.Values{Customer: m.name(), Agent: m.Side.Author, Inbox: m.Inbox, Queue: m.Queue}
+	if m.Number != 0 {
+		v.Number = strconv.FormatUint(m.Number, 10)
+	}
+	if m.Kind == Reply || m.Kind == Unread {
+		v.Email = m.To
+	}
+	for _, x := range m.Messages {
+		if !x.Customer && m.Kind != Side {
+			v.Agent = x.Author
+		}
+	}
+	return v
 }
 
 // name returns the customer's name, unless it looks like an address: mail programs would make a link of it.

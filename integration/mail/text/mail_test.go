@@ -138,6 +138,20 @@ func TestAReplyToATicketIsALetter(t *testing.T) {
 	}
 }
 
+func TestASignatureHasNoUnfilledVariable(t *testing.T) {
+	m := &text.Mail{
+		Kind: text.Reply, Name: "<b>Greta</b>", Inbox: "Shop", Number: 7,
+		Template:  "Hi {{customer.name|there}}\n\n{messages}\n\n{signature}",
+		Signature: "{{agent.name}} of {{inbox.name}}, {{queue.name|support}} {number}{{unknown}}",
+		Messages:  []text.Message{{Author: "Marta", Text: "Write `{{agent.name}}`."}},
+	}
+	_, plain, html := m.Content()
+	ends := strings.HasSuffix(plain, "Marta of Shop, support #7\n")
+	if !ends || strings.Count(plain, "{{") != 1 || strings.Contains(html, "<b>") {
+		t.Errorf("%q\n%s", plain, html)
+	}
+}
+
 func TestEveryLanguageHasItsWords(t *testing.T) {
 	seen := map[string]string{}
 	for _, language := range []string{"en", "de-AT", "pl", "fr", "es", "ar"} {

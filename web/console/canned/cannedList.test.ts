@@ -86,6 +86,7 @@ test('few responses are known from the subscription, and many are searched for e
 test.each([
   ['Hello {{customer.name}}, {{customer.name}}', false, ['{{customer.name}}']],
   ['Your number is {{number}}', true, ['{{number}}']],
+  ['Your number is {{conversation.number}}', false, ['{{conversation.number}}']],
   ['Write {{number}} in your template', false, []],
   ['Write `{{customer.name}}` in your template', true, []],
 ])('%s is not sent with the variables that it lacks', (text, canned, missing) => {

@@ -14,8 +14,8 @@ export function unfilled(text: string, from = 0): { from: number; to: number } |
   return found && { from: found.index, to: found.index + found[0].length };
 }
 
-/** The variables for which the console has values. */
-const KNOWN = /^(customer|agent|queue|inbox|name)\b/i;
+/** The variables that canned responses and automatic texts can have. */
+const KNOWN = /^(customer|agent|queue|inbox|conversation|name)\b/i;
 
 /**
  * Returns the variables that must not reach a customer: all in a text from a canned response, and the known ones in
