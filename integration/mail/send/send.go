@@ -341,7 +341,7 @@ func (s *Sender) answered(ctx context.Context, conversationID id.ID, events []ev
 func (s *Sender) base(c *centre.Config, inbox id.ID, v *conv.View) *text.Mail {
 	i, box := c.Inbox(inbox), c.Mailboxes[inbox]
 	return &text.Mail{
-		Language: v.Language, Template: i.GetMailText(), Signature: i.GetMailSignature(), Inbox: centre.CustomerReader.InboxName(i), Name: v.Name, Number: v.Number, Subject: v.Subject,
+		Language: v.Language, Template: i.GetMailText(), Signature: i.GetMailSignature(), Inbox: c.BrandName(i), Name: v.Name, Number: v.Number, Subject: v.Subject,
 		Zone: s.Zone(c.Settings.GetZone()), Link: s.link(i, v), Answers: box.GetImap() != nil || box.GetPush() != nil, Colour: i.GetBrand(), Logo: i.GetLogo(),
 		From: box.GetSmtp().GetFrom(), Sender: box.GetSmtp().GetName(), Queue: c.Queue(id.FromBytes(v.Queue)).GetName(),
 	}

@@ -232,20 +232,26 @@ func TestRepliesArriveAndARepetitionIsKnown(t *testing.T) {
 	}
 }
 
+// The public name of an inbox is its own, or else the name of the centre, as in the chat.
 func TestAnEmailHasOnlyPublicNames(t *testing.T) {
-	p := &post{}
-	a, conf := p.serve(t, time.Now().Add(time.Hour))
-	a.Name = ""
-	s, l := newSender(t, a, conf)
-	l.config.Agents[ana] = &centre.Agent{Name: "MARKER", Alias: "Mia"}
-	l.config.Inboxes[inbox] = &centre.Inbox{Id: inbox.Bytes(), Name: "MARKER", PublicName: "Nordlicht", MailSignature: "Your {inbox} team"}
-	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4}); err != nil {
-		t.Fatal(err)
-	}
-	raw := p.mails()[0]
-	for _, want := range []string{`From: "Nordlicht"`, "Subject: Conversation #129 with Nordlicht", "Mia, ", "Your Nordlicht team"} {
-		if !strings.Contains(raw, want) || strings.Contains(raw, "MARKER") {
-			t.Fatalf("want %q and no marker in %s", want, raw)
+	for centreName, publicName := range map[string]string{"MARKER": "Nordlicht", "Nordlicht": ""} {
+		p := &post{}
+		a, conf := p.serve(t, time.Now().Add(time.Hour))
+		s, l := newSender(t, a, conf)
+		s.Backend = chat{log: l} // its greeting has the inbox as its author
+		l.config.Settings.Name = centreName
+		l.config.Agents[ana] = &centre.Agent{Name: "MARKER", Alias: "Mia"}
+		l.config.Inboxes[inbox] = &centre.Inbox{
+			Id: inbox.Bytes(), Name: "MARKER", PublicName: publicName, MailSignature: "Your {inbox} team",
+		}
+		if _, err := send(s, &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4}); err != nil {
+			t.Fatal(err)
+		}
+		raw := p.mails()[0]
+		for _, want := range []string{`From: "Nordlicht"`, "Subject: Conversation #129 with Nordlicht", "Mia, ", "Your Nordlicht team"} {
+			if !strings.Contains(raw, want) || strings.Contains(raw, "MARKER") {
+				t.Fatalf("want %q and no marker in %s", want, raw)
+			}
 		}
 	}
 }

@@ -32,7 +32,7 @@ type Message struct {
 // Every e-mail gets its messages here.
 func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 	var all []Message
-	inbox := centre.CustomerReader.InboxName(c.Inbox(id.FromBytes(v.Inbox)))
+	inbox := c.BrandName(c.Inbox(id.FromBytes(v.Inbox)))
 	for i := range events {
 		e := &events[i]
 		body, _ := e.Body.(*conv.Event)
