@@ -300,6 +300,11 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		return nil, 0, nil
 	}
 	out.Messages = messages
+	if out.Kind == text.Reply && out.Answered == "" {
+		if out.First, err = s.isFirst(ctx, v, messages[0].Pub); err != nil {
+			return nil, 0, err
+		}
+	}
 	out.Thread = s.derive().MessageID(out.From, conversationID, 0)
 	if replies && !ticket {
 		if err := s.continueMergedThread(ctx, out, v); err != nil {
@@ -310,6 +315,14 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		out.ReplyTo = s.derive().ReplyAddress(out.From, conversationID)
 	}
 	return out, upto, nil
+}
+
+// isFirst reports whether the customer has neither written nor got a message before the one with a public number.
+func (s *Sender) isFirst(ctx context.Context, v *conv.View, pub uint64) (bool, error) {
+	events, err := s.events(ctx, id.FromBytes(v.Id), 0, min(pub-1, page))
+	return !slices.ContainsFunc(events, func(e event.Event) bool {
+		return e.Pub < pub && postedIn(&e) != nil && (e.By.IsCustomer() || !slices.Contains(v.Deleted, e.Seq))
+	}), err
 }
 
 // answered returns the Message-ID of the customer's last e-mail, below which mail programs show the replies, or "". It looks in events, and

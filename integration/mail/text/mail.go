@@ -64,6 +64,7 @@ type Mail struct {
 	Login     string // of that agent
 	Number    uint64 // of the conversation
 	Subject   string // of a ticket
+	First     bool   // it has the first message of a ticket that an agent has created, so it is no reply
 	Zone      *time.Location
 	Messages  []Message
 	Side      SideContent
@@ -99,7 +100,7 @@ func (m *Mail) Content() (subject, plain, page string) {
 		switch subject = "Re: {subject}"; {
 		case m.Subject == "" || m.Subject == NoSubject:
 			subject = w.transcriptSubject
-		case strings.HasPrefix(strings.ToLower(m.Subject), "re:"):
+		case m.First, strings.HasPrefix(strings.ToLower(m.Subject), "re:"):
 			subject = "{subject}"
 		}
 	case Side:
