@@ -75,6 +75,9 @@ func (x *Eraser) redactEvents(ctx context.Context, source id.Ref, _ uint64, e en
 }
 
 func (r *redaction) writeTombstones() error {
+	if err := r.eraseQuotations(); err != nil {
+		return err
+	}
 	unanswered, err := r.begin()
 	if err == nil {
 		err = r.events()

@@ -191,6 +191,7 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	t.answered = id.FromBytes(answered.GetId())
 	t.side, err = t.referencedSide(ctx, answered)
 	if err != nil {
 		return "", err
@@ -255,6 +256,7 @@ func (t *taken) envelope() channels.Envelope {
 // once adds the message and its original to a conversation, or to a new ticket if that is nil, unless this was done before.
 func (t *taken) once(ctx context.Context, to *conv.View) error {
 	customer := cmp.Or(id.FromBytes(to.GetContact()), t.sender.Contact)
+	t.quotesOther = t.quotesAnother(to)
 	done, err := t.repeated(ctx, to, customer)
 	switch {
 	case done || err != nil:
@@ -315,6 +317,10 @@ type taken struct {
 	byHand    bool // a supervisor has accepted this message
 	masked    bool // a part of its text was masked
 
+	// quotesOther says that it answers another conversation than the one that gets it. No file then repeats what it
+	// quotes, because an erasure of that conversation can mask only text.
+	quotesOther bool
+
 	mail    *receive.Mail   // nil if it cannot be read
 	content [32]byte        // its contentKey
 	from    receive.Address // normalised; the address may be empty
@@ -326,6 +332,7 @@ type taken struct {
 	side       *text.SideRef // the side conversation to which it belongs, or nil
 	sideInBody bool          // no header names that side conversation
 
+	answered id.ID      // the conversation that it answers, or zero
 	joined   id.ID      // the conversation that has it
 	about    *conv.View // the conversation whose e-mail it reports on
 	reported bool       // that conversation shows the report
@@ -403,8 +410,12 @@ func (t *taken) post() (*conv.Post, []receive.File) {
 		p.MailId = t.mail.ID
 	}
 	files := t.mail.Files
-	if p.Text != t.mail.Text || p.Quoted != t.mail.Quoted {
-		all := receive.File{Name: wholeText, Type: "text/plain", Data: []byte(t.mail.Text + "\n\n" + t.mail.Quoted)}
+	quoted := t.mail.Quoted
+	if t.quotesOther {
+		quoted = ""
+	}
+	if p.Text != t.mail.Text || len(p.Quoted) < len(quoted) {
+		all := receive.File{Name: wholeText, Type: "text/plain", Data: []byte(t.mail.Text + "\n\n" + quoted)}
 		files = append([]receive.File{all}, files...)
 	}
 	return p, files
@@ -507,7 +518,9 @@ func (t *taken) postParts(
 // ticket begins a conversation. Everybody who writes by e-mail has a customer card by address.
 func (t *taken) ticket(ctx context.Context) error {
 	p, files := t.post()
-	files = slices.Concat(files, t.mail.QuotedFiles)
+	if !t.quotesOther {
+		files = slices.Concat(files, t.mail.QuotedFiles)
+	}
 	t.addPeople(p, nil)
 	t.sender.Language = languageOf(t.mail)
 	if spelling.Blank(p.Text) {

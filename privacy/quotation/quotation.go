@@ -1,0 +1,221 @@
+// Package quotation finds the parts of a received e-mail that repeat a conversation.
+//
+// It compares words, because mail programs wrap lines anew and add their own marks. It does not take
+// everything that looks quoted for a quotation: that part also has the sender's signature, and some
+// people write their answers between its lines.
+package quotation
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"parley/engine/msg/conv"
+)
+
+const (
+	// runWords is how many consecutive words of a source count as a quotation in a quoted line.
+	runWords = 4
+
+	// A line of a source with at least this many words and code points is a copy wherever it stands.
+	copyWords  = 8
+	copyLength = 40
+)
+
+// place says where a phrase counts as a quotation.
+type place int
+
+const (
+	inQuotedLine place = iota
+	atEndOfQuotedLine
+	asQuotedLine
+	anywhere
+)
+
+type phrase struct {
+	words []string
+	where place
+}
+
+// Source is the text that e-mails may quote. The zero value is empty.
+type Source struct {
+	runs    map[[runWords]string]bool
+	phrases map[string][]phrase // by their first word
+}
+
+// AddText adds the text of a message. With copies, its long lines are also found where nothing marks
+// them as quoted.
+func (s *Source) AddText(text string, copies bool) {
+	if s.runs == nil {
+		s.runs = map[[runWords]string]bool{}
+	}
+	all := spellings(wordsOf(text))
+	for i := 0; i+runWords <= len(all); i++ {
+		s.runs[[runWords]string(all[i:])] = true
+	}
+	for line := range strings.Lines(text) {
+		switch words := spellings(wordsOf(line)); {
+		case len(words) < runWords:
+			s.add(words, asQuotedLine)
+		case copies && len(words) >= copyWords && utf8.RuneCountInString(line) >= copyLength:
+			s.add(words, anywhere)
+		}
+	}
+}
+
+// AddName adds a name, an address or the name of a file, which is found in any part of a quoted line.
+func (s *Source) AddName(name string) { s.add(spellings(wordsOf(name)), inQuotedLine) }
+
+// AddSubject adds a subject, which is found at the end of a quoted line, as in a quoted header.
+func (s *Source) AddSubject(subject string) { s.add(spellings(wordsOf(subject)), atEndOfQuotedLine) }
+
+func (s *Source) add(words []string, where place) {
+	if len(words) == 0 {
+		return
+	}
+	if s.phrases == nil {
+		s.phrases = map[string][]phrase{}
+	}
+	known := s.phrases[words[0]]
+	if !slices.ContainsFunc(known, func(p phrase) bool { return p.where == where && slices.Equal(p.words, words) }) {
+		s.phrases[words[0]] = append(known, phrase{words, where})
+	}
+}
+
+// Find returns the parts of a message that repeat the source.
+func (s *Source) Find(p *conv.Posted) []*conv.TextRange {
+	return slices.Concat(s.findIn(p.Text, conv.TextRange_TEXT), s.findIn(p.Quoted, conv.TextRange_QUOTED))
+}
+
+func (s *Source) findIn(text string, field conv.TextRange_Field) (ranges []*conv.TextRange) {
+	words, lines := wordsOf(text), linesOf(text, field == conv.TextRange_QUOTED)
+	all := spellings(words)
+	end := 0 // the index of the first word behind the last quotation
+	for i, first := range words {
+		n := 0
+		if i+runWords <= len(all) && s.runs[[runWords]string(all[i:])] && allQuoted(words[i:i+runWords], lines) {
+			n = runWords
+		}
+		for _, p := range s.phrases[first.spelling] {
+			if len(p.words) > n && hasPrefix(all[i:], p.words) && p.counts(words, i, lines) {
+				n = len(p.words)
+			}
+		}
+		if n == 0 || i+n <= end {
+			continue
+		}
+		if len(ranges) == 0 || i > end {
+			ranges = append(ranges, &conv.TextRange{Field: field, Start: first.start})
+		}
+		end = i + n
+		ranges[len(ranges)-1].End = words[end-1].end
+	}
+	return ranges
+}
+
+// counts reports whether the phrase, which begins at words[i], is a quotation there.
+func (p phrase) counts(words []word, i int, lines []line) bool {
+	end := i + len(p.words)
+	beginsLine := i == 0 || words[i-1].line != words[i].line
+	endsLine := end == len(words) || words[end].line != words[end-1].line
+	switch p.where {
+	case inQuotedLine:
+		return allQuoted(words[i:end], lines)
+	case atEndOfQuotedLine:
+		return allQuoted(words[i:end], lines) && endsLine
+	case asQuotedLine:
+		return lines[words[i].line] == quoted && beginsLine && endsLine
+	}
+	return true
+}
+
+// Repeats reports whether a message has all words of a text, which has at least one, in their order.
+func Repeats(p *conv.Posted, text string) bool {
+	words := spellings(wordsOf(text))
+	spaced := func(words []string) string { return " " + strings.Join(words, " ") + " " }
+	return len(words) > 0 && strings.Contains(spaced(spellings(wordsOf(p.Text+"\n"+p.Quoted))), spaced(words))
+}
+
+// RepeatsSubject reports whether a subject is another one, which is not empty, behind prefixes such as "Re:".
+func RepeatsSubject(subject, other string) bool {
+	all, words := spellings(wordsOf(subject)), spellings(wordsOf(other))
+	return len(words) > 0 && len(all) >= len(words) && slices.Equal(all[len(all)-len(words):], words)
+}
+
+func hasPrefix(all, words []string) bool {
+	return len(all) >= len(words) && slices.Equal(all[:len(words)], words)
+}
+
+// line says how certain it is that a line is quoted.
+type line int
+
+const (
+	own line = iota
+	maybeQuoted
+	quoted
+)
+
+// linesOf classifies the lines of a text. collapsed says that the text is Posted.Quoted. If that has lines
+// with the mark ">", its other lines are more likely the signature.
+func linesOf(text string, collapsed bool) []line {
+	all := strings.Split(text, "\n")
+	marked := func(s string) bool { return strings.HasPrefix(strings.TrimSpace(s), ">") }
+	hasMarks := slices.ContainsFunc(all, marked)
+	lines := make([]line, len(all))
+	for i, s := range all {
+		attribution := strings.Contains(s, "@") && strings.HasSuffix(strings.TrimSpace(s), ":")
+		switch {
+		case marked(s), collapsed && !hasMarks:
+			lines[i] = quoted
+		case collapsed, attribution && hasMarks:
+			lines[i] = maybeQuoted
+		}
+	}
+	return lines
+}
+
+func allQuoted(words []word, lines []line) bool {
+	return !slices.ContainsFunc(words, func(w word) bool { return lines[w.line] == own })
+}
+
+// word is a run of letters and digits, or one character of a script that has no spaces.
+type word struct {
+	spelling   string // in lower case
+	start, end uint32 // code points; end is exclusive
+	line       int
+}
+
+var unspacedScripts = []*unicode.RangeTable{
+	unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar,
+}
+
+func wordsOf(text string) (words []word) {
+	runes := []rune(text)
+	alone := func(r rune) bool { return r > unicode.MaxLatin1 && unicode.In(r, unspacedScripts...) }
+	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.IsMark(r) }
+	line := 0
+	for i := 0; i < len(runes); {
+		start := i
+		i++
+		if runes[start] == '\n' {
+			line++
+		}
+		if !inWord(runes[start]) {
+			continue
+		}
+		for !alone(runes[start]) && i < len(runes) && inWord(runes[i]) && !alone(runes[i]) {
+			i++
+		}
+		words = append(words, word{strings.ToLower(string(runes[start:i])), uint32(start), uint32(i), line})
+	}
+	return words
+}
+
+func spellings(words []word) []string {
+	all := make([]string, len(words))
+	for i, w := range words {
+		all[i] = w.spelling
+	}
+	return all
+}
