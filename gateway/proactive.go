@@ -45,7 +45,7 @@ func (g *Gateway) proactive(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	writeScript(w, "import(new URL('proactive-card.js', document.currentScript.src)).then((card) => card.default(%s), () => {})\n", proactiveInbox{
-		Text: b.Proactive, From: authorName(c, b, c.Agent(id.FromBytes(b.ProactiveAgent))), AfterMS: b.ProactiveAfterMs,
+		Text: c.ProactiveText(b), From: authorName(c, b, c.Agent(id.FromBytes(b.ProactiveAgent))), AfterMS: b.ProactiveAfterMs,
 		Key: r.URL.Query().Get("key"), Pages: b.ProactivePages, Rules: hasRules,
 		Origins: session.Origins(b.Origins), Brand: b.Brand, Place: placeOf(b),
 	})

@@ -96,13 +96,27 @@ func (c *Config) proactiveMessage(r *rules.Compiled, inbox *Inbox, language stri
 	if a := c.Agent(id.FromBytes(r.Author)); a != nil && !a.Deactivated {
 		m.Author = a
 	}
-	m.Text = strings.TrimSpace(template.Render(r.Actions[0].Text, template.Values{
-		Language: language, Agent: CustomerReader.AgentName(m.Author), Inbox: c.BrandName(inbox), Queue: c.Queue(id.FromBytes(inbox.Queue)).GetName(),
-	}))
-	if utf8.RuneCountInString(m.Text) > MaxProactive { // because of long names
-		m.Text = m.Text[:spelling.CharacterStart(m.Text, len(string([]rune(m.Text)[:MaxProactive])))]
-	}
+	m.Text = c.renderProactive(r.Actions[0].Text, m.Author, inbox, language)
 	return m
+}
+
+// ProactiveText returns the inbox's own proactive message as visitors read it, or "".
+func (c *Config) ProactiveText(inbox *Inbox) string {
+	if template.Plain(inbox.Proactive) {
+		return inbox.Proactive
+	}
+	return c.renderProactive(inbox.Proactive, c.Agent(id.FromBytes(inbox.ProactiveAgent)), inbox, inbox.Language)
+}
+
+// renderProactive fills in the variables of a proactive message. author may be nil.
+func (c *Config) renderProactive(text string, author *Agent, inbox *Inbox, language string) string {
+	text = strings.TrimSpace(template.Render(text, template.Values{
+		Language: language, Agent: CustomerReader.AgentName(author), Inbox: c.BrandName(inbox), Queue: c.Queue(id.FromBytes(inbox.Queue)).GetName(),
+	}))
+	if utf8.RuneCountInString(text) > MaxProactive { // because of long names
+		text = text[:spelling.CharacterStart(text, len(string([]rune(text)[:MaxProactive])))]
+	}
+	return text
 }
 
 // checkProactive checks the author and the action of a rule on visit, and that other rules have no author.

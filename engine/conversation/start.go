@@ -125,7 +125,7 @@ func (d *draft) keepProactive(started *conv.Started, text string, inbox *centre.
 		started.Proactive, started.ProactiveAgent = text, m.Author.GetId()
 		return m.Rule.ID
 	}
-	if text == inbox.Proactive {
+	if text == d.env.Config.ProactiveText(inbox) {
 		started.Proactive, started.ProactiveAgent = text, inbox.ProactiveAgent
 	}
 	return id.ID{}

@@ -32,7 +32,7 @@ func TestCustomersReadOnlyPublicNames(t *testing.T) {
 		}
 		inbox := config.Inboxes[slices.IndexFunc(config.Inboxes, func(i protocol.InboxConfig) bool { return i.ID == key })]
 		inbox.Name, inbox.PublicName, inbox.Greeting = "MARKER inbox", new("Nordlicht"), "Welcome to {{inbox.name}}"
-		inbox.Proactive, inbox.ProactiveAgent = "Need help?", first
+		inbox.Proactive, inbox.ProactiveAgent = "Need help, {{customer.name|friend}}?", first
 		done[any](admin, "put_inbox", inbox)
 		const text = "{{agent.name}} of {{inbox.name}}"
 		done[any](admin, "put_rule", protocol.Rule{Name: "Introduce", On: "assigned", Actions: []protocol.Action{{Do: "reply", Value: text}, {Do: "note", Value: "Note: " + text}}})
@@ -40,7 +40,7 @@ func TestCustomersReadOnlyPublicNames(t *testing.T) {
 		h.pass(time.Second)
 
 		agent, customer := h.agent(0), h.customer()
-		conv := done[protocol.StartOK](customer, "start", protocol.Start{Text: "Hello", Proactive: "Need help?"}).Conv
+		conv := done[protocol.StartOK](customer, "start", protocol.Start{Text: "Hello", Proactive: "Need help, friend?"}).Conv
 		of := protocol.OfConv{Conv: conv}
 		done[any](agent, "pick", of)
 		h.pass(time.Second)
