@@ -70,9 +70,9 @@ func (c *Crowd) Rate() Rate {
 	return c.mu.rate
 }
 
-// Run lets them come until ctx ends, and waits until all have gone. base returns a running node.
+// Run lets them come until ctx ends, and waits until all have gone.
 // work is called when the first customers are due, and its context ends when the last have gone.
-func (c *Crowd) Run(ctx context.Context, base func() string, work func(context.Context, []people.Dialogue)) error {
+func (c *Crowd) Run(ctx context.Context, gateways Gateways, work func(context.Context, []people.Dialogue)) error {
 	corpus, err := people.Corpus("")
 	if err != nil {
 		return err
@@ -93,7 +93,9 @@ func (c *Crowd) Run(ctx context.Context, base func() string, work func(context.C
 		if !c.next(ctx, dice) {
 			return nil
 		}
-		c.comes(ctx, base(), somebody(dice, corpus))
+		if urls, err := gateways.of(int(n)); err == nil {
+			c.comes(ctx, urls, somebody(dice, corpus))
+		}
 	}
 }
 
@@ -142,7 +144,7 @@ func gap(r Rate, dice *mathrand.Rand) time.Duration {
 	return time.Duration(float64(time.Hour) / float64(r.AnHour) * (0.5 + dice.Float64()))
 }
 
-func (c *Crowd) comes(ctx context.Context, base string, who customer) {
+func (c *Crowd) comes(ctx context.Context, gateways []string, who customer) {
 	c.mu.Lock()
 	full := c.mu.rate.Here >= mostHere
 	if !full {
@@ -153,7 +155,7 @@ func (c *Crowd) comes(ctx context.Context, base string, who customer) {
 		return
 	}
 	c.running.Go(func() {
-		if err := who.visit(ctx, base); err != nil && ctx.Err() == nil {
+		if err := who.visit(ctx, gateways); err != nil && ctx.Err() == nil {
 			c.log.Debug("simulated customer", "err", err)
 		}
 		c.mu.Lock()

@@ -47,7 +47,7 @@ func TestCrowdComesAsSet(t *testing.T) {
 		<-ctx.Done()
 		working <- false
 	}
-	go func() { done <- crowd.Run(ctx, func() string { return base }, work) }()
+	go func() { done <- crowd.Run(ctx, func() []string { return []string{base} }, work) }()
 	for _, bad := range []int{-1, demo.MostAnHour + 1} {
 		if err := crowd.Set(demo.Rate{AnHour: bad}); err == nil {
 			t.Fatalf("%d an hour was taken", bad)

@@ -48,7 +48,7 @@ func somebody(dice *mathrand.Rand, corpus []people.Dialogue) customer {
 
 // visit starts a conversation, answers each line of the agent with the next one, and rates it when it
 // was resolved. The customer leaves after ten minutes.
-func (c customer) visit(ctx context.Context, base string) error {
+func (c customer) visit(ctx context.Context, gateways []string) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Minute)
 	defer cancel()
 	answered, ended := make(chan struct{}, 1), make(chan struct{}, 1)
@@ -65,7 +65,7 @@ func (c customer) visit(ctx context.Context, base string) error {
 			signal(ended)
 		}
 	}
-	session, err := client.Open(ctx, client.SessionOptions{Gateways: []string{base}, Hello: hello, Events: events}, nil)
+	session, err := client.Open(ctx, client.SessionOptions{Gateways: gateways, Hello: hello, Events: events}, nil)
 	if err != nil {
 		return err
 	}

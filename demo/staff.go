@@ -22,7 +22,7 @@ const signOutWithin = 2 * time.Second
 // Staff plays the Colleagues through the public protocol. They answer simulated customers, and
 // decline all other offers, which so reach the people who try the demo.
 type Staff struct {
-	URL        func() string                                       // of a running node
+	Gateways   Gateways
 	SignInLink func(ctx context.Context, p Person) (string, error) // "" for a deactivated agent
 	Log        *slog.Logger
 }
@@ -31,9 +31,9 @@ type Staff struct {
 func (s Staff) Work(ctx context.Context, dialogues []people.Dialogue) {
 	replies := repliesOf(dialogues)
 	var agents sync.WaitGroup
-	for _, p := range Colleagues {
+	for n, p := range Colleagues {
 		agents.Go(func() {
-			err := s.play(ctx, p, replies)
+			err := s.play(ctx, n, p, replies)
 			if err != nil && ctx.Err() == nil {
 				s.Log.Warn("a simulated agent cannot work", "agent", p.Name, "err", err)
 			}
@@ -55,20 +55,23 @@ func repliesOf(dialogues []people.Dialogue) map[string]string {
 	return replies
 }
 
-// play signs an agent in, and out again when ctx ends.
-func (s Staff) play(ctx context.Context, p Person, replies map[string]string) error {
+// play signs the nth agent in, and out again when ctx ends.
+func (s Staff) play(ctx context.Context, n int, p Person, replies map[string]string) error {
 	link, err := s.SignInLink(ctx, p)
 	if link == "" {
 		return err
 	}
-	base := s.URL()
-	token, err := fixture.Administrator(ctx, base, link) // it redeems the link of any role
+	gateways, err := s.Gateways.of(n)
+	if err != nil {
+		return err
+	}
+	token, err := fixture.Administrator(ctx, gateways[0], link) // it redeems the link of any role
 	if err != nil {
 		return err
 	}
 	pushed := make(chan json.RawMessage, 1) // the newest state of the agent
 	session, err := client.Open(context.WithoutCancel(ctx), client.SessionOptions{
-		Gateways: []string{base},
+		Gateways: gateways,
 		Hello:    map[string]any{"role": "agent", "token": token},
 		Events: func(f client.Frame) {
 			if f.Ev != "me" {

@@ -255,6 +255,16 @@ func (c *Cluster) NodeURL() string {
 	return n.serves().URL
 }
 
+// gateways returns the addresses of the running nodes that stay.
+func (c *Cluster) gateways() (urls []string) {
+	for _, n := range c.nodes() {
+		if n.pid() != 0 && n.changing() != leaving {
+			urls = append(urls, n.serves().URL)
+		}
+	}
+	return urls
+}
+
 // AwaitReplicas waits until every shard has three replicas, and shows the progress on w.
 func (c *Cluster) AwaitReplicas(ctx context.Context, w io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)

@@ -25,8 +25,8 @@ func (c *Cluster) simulate(ctx context.Context) error {
 		err = c.askNode(ctx, http.MethodPost, colleaguePath+url.PathEscape(p.Name), &link)
 		return link, err
 	}
-	staff := demo.Staff{URL: c.NodeURL, SignInLink: link, Log: c.log}
-	return c.crowd.Run(ctx, c.NodeURL, staff.Work)
+	staff := demo.Staff{Gateways: c.gateways, SignInLink: link, Log: c.log}
+	return c.crowd.Run(ctx, c.gateways, staff.Work)
 }
 
 // askNode decodes the answer of the first node that gives one.

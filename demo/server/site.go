@@ -87,8 +87,9 @@ func (s *Site) Run(ctx context.Context) error {
 	page := s.page.Load()
 	defer page.tour.Close()
 	n := page.node
-	staff := demo.Staff{URL: n.LocalURL, SignInLink: page.colleagueLink, Log: s.log}
-	return page.crowd.Run(ctx, n.LocalURL, staff.Work)
+	gateways := func() []string { return []string{n.LocalURL()} }
+	staff := demo.Staff{Gateways: gateways, SignInLink: page.colleagueLink, Log: s.log}
+	return page.crowd.Run(ctx, gateways, staff.Work)
 }
 
 // mostRate bounds the body of POST /demo/customers.

@@ -4,6 +4,8 @@ import { after, before, test } from 'node:test';
 import { accessible } from './lib/axe.mjs';
 import { person } from './lib/browser.mjs';
 import { AWAY, centre } from './lib/centre.mjs';
+import { until } from './lib/listen.mjs';
+import { look } from './lib/look.mjs';
 import { png } from './lib/picture.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
@@ -145,6 +147,9 @@ test('the start page and the simulated people outlive the first node', async () 
   await page.goto(place.demo.demo_url);
   await page.getByRole('button', { name: 'Black Friday' }).click();
   await page.getByText(/[1-9] (is|are) here now/).waitFor();
+  const clients = async () =>
+    (await (await fetch(new URL('/nodes/state', place.demo.nodes_url))).json()).nodes.map((n) => n.load?.clients);
+  await until(async () => (await clients()).every((n) => n >= 2), 'two simulated agents at each node');
   await node('a').getByRole('button', { name: 'Kill' }).click();
   await page.getByText(place.demo.nodes[1].url, { exact: true }).waitFor();
   await page.getByRole('button', { name: 'Black Friday', pressed: true }).waitFor();
