@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"parley/cluster/rebalancer"
@@ -42,6 +43,7 @@ type Cluster struct {
 	slots    []*process // one for each of NodeNames and addedNames
 	log      *slog.Logger
 	crowd    *demo.Crowd
+	adding   sync.Mutex // held while a node is added
 
 	// Mail is the mail server of the nodes, or nil. It is set before Start.
 	Mail *Mail

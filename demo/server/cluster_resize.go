@@ -23,8 +23,12 @@ const (
 )
 
 // add starts one more node, and waits until it serves. A node that fails to start is listed as down, because the
-// cluster may know it already.
+// cluster may know it already. Nodes are added one at a time.
 func (c *Cluster) add(ctx context.Context) error {
+	if !c.adding.TryLock() {
+		return errors.New("a node is being added")
+	}
+	defer c.adding.Unlock()
 	for _, n := range c.slots {
 		if n.enlist() {
 			return c.startAgain(ctx, n)

@@ -20,6 +20,7 @@ type nodesState struct {
 	Most      int         `json:"most"` // number of nodes beyond which none can be added
 	Safe      bool        `json:"safe"`
 	Why       []string    `json:"why,omitempty"`
+	Outage    string      `json:"outage,omitempty"` // see outage
 	Shop      string      `json:"shop"`
 	Customers demo.Rate   `json:"customers"`
 }
@@ -73,7 +74,26 @@ func (c *Cluster) state(ctx context.Context) nodesState {
 		})
 	}
 	all.Wait()
+	s.Outage = outage(s.Nodes, err == nil && status.Led == status.Shards)
 	return s
+}
+
+// outage returns "full" if so many nodes are down that no shard is available, "partial" if some shards are not, and
+// otherwise "". A shard needs two of its three nodes, so the election after the loss of one node is no outage.
+func outage(nodes []nodeState, allLed bool) string {
+	running := 0
+	for _, n := range nodes {
+		if n.PID != 0 {
+			running++
+		}
+	}
+	switch {
+	case running < 2:
+		return "full"
+	case len(nodes)-running >= 2 && !allLed:
+		return "partial"
+	}
+	return ""
 }
 
 // addStatus copies what the status of the cluster says about the node.

@@ -77,11 +77,12 @@ test('the actor of their conversation crashes: a new one has its state, and they
 });
 
 test('a node is added, gets shards, and is removed again', async () => {
-  await nodes.page.getByRole('button', { name: 'Add a node' }).click();
+  await nodes.page.getByRole('button', { name: 'Add a node' }).dblclick();
   await node('d')
     .locator('.share b')
     .getByText(/^[1-9]/)
     .waitFor({ timeout: 90_000 });
+  assert.equal(await node('e').count(), 0);
   await said(marta, anna, 'We are four.');
   await node('d').getByRole('button', { name: 'Remove' }).click();
   await node('d').waitFor({ state: 'detached', timeout: 90_000 });
@@ -154,4 +155,12 @@ test('the start page and the simulated people outlive the first node', async () 
   await page.getByText(place.demo.nodes[1].url, { exact: true }).waitFor();
   await page.getByRole('button', { name: 'Black Friday', pressed: true }).waitFor();
   await page.getByText(/[2-9] are here now/).waitFor({ timeout: 60_000 });
+});
+
+test('two of three nodes are killed: the page says that the centre has stopped', async () => {
+  await node('b').getByRole('button', { name: 'Kill' }).click();
+  await nodes.page.getByRole('alert').getByText('The centre has stopped').waitFor();
+  assert.equal(await nodes.page.getByText('shards come within').count(), 0);
+  assert.ok(await nodes.page.getByRole('button', { name: 'Add a node' }).isDisabled());
+  await look(nodes, 'nodes-stopped');
 });

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { power, refresh } from '../../kit/icons';
 import { Icon } from '../../widget/icon';
+import { singleClick } from './singleClick';
 import {
   type Action,
   changeNode,
@@ -22,16 +23,19 @@ interface CardProps {
   node: Node;
   /** Whether at most one node is running. */
   last: boolean;
+  /** Whether shards are unavailable, so that none move. */
+  outage: boolean;
   onChange: (cluster: Cluster) => void;
 }
 
 /** One node, with its shards, load and actors. */
-export function Card({ node, last, onChange }: CardProps) {
+export function Card({ node, last, outage, onChange }: CardProps) {
   const [waiting, setWaiting] = useState(false);
   const [fault, setFault] = useState('');
   const [restart, setRestart] = useState<Restart & Entity>();
   const up = node.pid > 0;
   const busy = waiting || node.change !== undefined;
+  const awaitsShards = node.added && up && !busy && !outage && node.held + node.arriving === 0;
 
   function change(action: Action): void {
     setFault('');
@@ -64,7 +68,7 @@ export function Card({ node, last, onChange }: CardProps) {
           type="button"
           class={up ? 'btn sm danger' : 'btn sm'}
           disabled={busy || (up && last)}
-          onClick={() => change(up ? 'kill' : 'start')}
+          onClick={singleClick(() => change(up ? 'kill' : 'start'))}
         >
           <Icon of={up ? power : refresh} small />
           {up ? 'Kill' : 'Start again'}
@@ -72,7 +76,7 @@ export function Card({ node, last, onChange }: CardProps) {
       </header>
       <p class="share">
         <b>{node.leads}</b> <span class="meta">shards led, {node.held} held</span>{' '}
-        {up && !busy && node.held + node.arriving === 0 && <span class="chip">shards come within 30 s</span>}
+        {awaitsShards && <span class="chip">shards come within 30 s</span>}
         {node.arriving > 0 && <span class="chip acc">{node.arriving} arriving</span>}{' '}
         {node.leaving > 0 && <span class="chip">{node.leaving} leaving</span>}
       </p>

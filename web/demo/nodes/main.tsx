@@ -12,10 +12,18 @@ import { BUSIEST } from '../crowd';
 import { followScheme } from '../live';
 import { setRate } from '../state';
 import { Card } from './card';
+import { singleClick } from './singleClick';
 import { addNode, type Cluster, fetchCluster } from './state';
 
 /** How often the page is updated. */
 const LOOK_MS = 1000;
+
+const OUTAGES = {
+  full: 'The centre has stopped, because no shard has two of its three nodes. Nothing is lost. Start a node again.',
+  partial:
+    'A part of the centre has stopped, because some shards lack two of their three nodes. Nothing is lost. ' +
+    'Start a node again.',
+};
 
 followScheme();
 
@@ -49,10 +57,21 @@ function Nodes() {
       </div>
       {cluster && (
         <>
+          {cluster.outage && !away && (
+            <p class="bar bad outage" role="alert">
+              {OUTAGES[cluster.outage]}
+            </p>
+          )}
           <Actions cluster={cluster} onChange={setCluster} />
           <div class="nodes">
             {cluster.nodes.map((node) => (
-              <Card key={node.name} node={node} last={running <= 1} onChange={setCluster} />
+              <Card
+                key={node.name}
+                node={node}
+                last={running <= 1}
+                outage={Boolean(cluster.outage)}
+                onChange={setCluster}
+              />
             ))}
           </div>
         </>
@@ -65,7 +84,7 @@ function Safety({ cluster }: { cluster: Cluster }) {
   const down = cluster.nodes.filter((n) => n.pid === 0 && !n.change).length;
   const risk = down > 0 ? `${down} of ${cluster.nodes.length} down` : 'catching up';
   return (
-    <span class={cluster.safe ? 'chip ok' : 'chip warn'} role="status">
+    <span class={cluster.safe ? 'chip ok' : cluster.outage ? 'chip bad' : 'chip warn'} role="status">
       {cluster.safe && <Icon of={check} small />}
       {cluster.safe ? 'any one may fail' : risk}
     </span>
@@ -76,6 +95,7 @@ function Actions({ cluster, onChange }: { cluster: Cluster; onChange: (cluster: 
   const [fault, setFault] = useState('');
   const crowded = cluster.customers.an_hour > 0 && !cluster.customers.paused;
   const full = cluster.nodes.length >= cluster.most;
+  const starting = cluster.nodes.some((n) => n.change === 'starting');
 
   function show(result: Promise<Cluster>): void {
     setFault('');
@@ -94,11 +114,16 @@ function Actions({ cluster, onChange }: { cluster: Cluster; onChange: (cluster: 
         <button
           type="button"
           class="btn"
-          onClick={() => show(setRate(crowded ? 0 : BUSIEST, false).then(fetchCluster))}
+          onClick={singleClick(() => show(setRate(crowded ? 0 : BUSIEST, false).then(fetchCluster)))}
         >
           {crowded ? 'Stop new customers' : 'Fill the room'}
         </button>
-        <button type="button" class="btn" disabled={full} onClick={() => show(addNode())}>
+        <button
+          type="button"
+          class="btn"
+          disabled={full || starting || Boolean(cluster.outage)}
+          onClick={singleClick(() => show(addNode()))}
+        >
           <Icon of={plus} small />
           Add a node
         </button>

@@ -50,6 +50,8 @@ export interface Cluster {
   /** Whether the cluster can lose any one node now. */
   safe: boolean;
   why?: string[];
+  /** Set while all shards or some of them are unavailable, because too many nodes are down. */
+  outage?: 'full' | 'partial';
   shop: string;
   customers: Now['customers'];
 }
