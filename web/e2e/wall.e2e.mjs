@@ -6,6 +6,7 @@ import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/consoleFixture.mjs';
 import { largeCentre } from './lib/largeCentre.mjs';
 import { until } from './lib/listen.mjs';
+import { look } from './lib/look.mjs';
 
 let place;
 before(async () => {
@@ -249,6 +250,34 @@ for (const older of [false, true])
     ]);
     const text = readFileSync(await file.path(), 'utf8');
     for (const { name } of agents) assert.ok(text.includes(name), name);
+    await one.leave();
+  });
+
+for (const locale of ['en', 'de', 'es', 'fr', 'pl', 'ar'])
+  test(`the figures of the queues take at most two lines on a laptop, in ${locale}`, async () => {
+    const one = await place.open('/wall', {
+      self: 'Ines',
+      locale,
+      viewport: { width: 1360, height: 860 },
+      async before(scene) {
+        await atNoon(scene);
+        await scene.centre.put('queue', 'Support', { service_level_goal: 80, service_level_ms: 20_000 });
+        await scene.centre.put('agent', 'Marta Kowalczyk', { limit: 20 });
+        if (locale !== 'en') return;
+        // A waiting ticket adds a column.
+        await scene.centre.put('queue', 'Support', { pull_only: true });
+        const customer = await scene.centre.customer(scene.ids.shop);
+        await customer.call('ticket', { name: 'Ada', email: 'ada@example.org', subject: 'Boots', text: 'Too small' });
+      },
+    });
+    const remarks = one.page.locator('.wallq td .below');
+    await remarks.nth(1).waitFor();
+    const lines = await remarks.evaluateAll((all) =>
+      all.map((at) => Math.round(at.clientHeight / parseFloat(getComputedStyle(at).lineHeight))),
+    );
+    const hidden = await one.page.locator('.wallq .wall-scroll').evaluate((at) => at.scrollWidth - at.clientWidth);
+    assert.deepEqual([Math.max(...lines), hidden], [1, 0]);
+    if (locale === 'en') await look(one, 'wall-laptop');
     await one.leave();
   });
 
