@@ -161,3 +161,11 @@ test.each([
   expect(fault('Hello!\n[de]\n ')).toBe('Enter a text for each language');
   expect(fault('[de]\nHallo {{ Customer.Name |Gast}}!')).toBe('');
 });
+
+test('a 0 that would be saved as another value is refused with the range', () => {
+  expect(() => field('queue', 'priority').read('0')).toThrow(new Fault(field('queue', 'priority').fault(101)));
+  expect(() => field('agent', 'ticket_limit').read('00')).toThrow(Fault);
+  expect(() => field('queue', 'offer_ms').read('0')).toThrow(new Fault(field('queue', 'offer_ms').fault(1)));
+  expect(() => field('queue', 'service_level_ms').read('0')).toThrow(Fault);
+  expect([field('agent', 'limit').read('0'), field('queue', 'wrap_up_ms').read('0')]).toEqual([0, 0]);
+});

@@ -76,16 +76,18 @@ function whole(s: Setting): Behaviour {
   const unset = s.unset ?? 0;
   const isUnset = (v: unknown) => Number(v ?? unset) === unset;
   const otherwise = s.default === undefined ? (s.none ?? '') : String(s.default);
+  const range = () => t('fromTo', { from: s.min, to: number(s.max) });
   return {
     zero: () => otherwise,
     read: (typed) => {
       if (typed.trim() === '') return unset;
       if (!/^\d{1,6}$/.test(typed.trim())) throw new Fault(t('wholeNumber'));
+      // The server would read this number as "not set", and so save another value than the one that was typed.
+      if (isUnset(typed)) throw new Fault(range());
       return Number(typed);
     },
     write: (v) => (isUnset(v) ? '' : String(v)),
-    fault: (v) =>
-      isUnset(v) || (Number(v) >= s.min && Number(v) <= s.max) ? '' : t('fromTo', { from: s.min, to: number(s.max) }),
+    fault: (v) => (isUnset(v) || (Number(v) >= s.min && Number(v) <= s.max) ? '' : range()),
     words: (v) => (isUnset(v) ? otherwise : String(v)),
   };
 }
@@ -113,6 +115,7 @@ function span(s: Setting): Behaviour {
     return (s.byStyle ? s.byStyle[styleNumber(of.style)] : s.default) ?? 0;
   };
   const none = s.none ?? t('atOnceWord');
+  const range = () => t('fromTo', { from: spanWords(s.min), to: spanWords(s.max) });
   return {
     unit: t(UNITS[unit]),
     zero: (of) => (byDefault(of) === 0 ? none : spanText(byDefault(of), unit)),
@@ -125,6 +128,7 @@ function span(s: Setting): Behaviour {
       const ms = parseSpan(typed, unit);
       if (ms === 0 && (s.immediate || s.canBeOff)) return IMMEDIATELY;
       if (ms === null) throw new Fault(t('aLength'));
+      if (ms === 0 && byDefault({}) !== 0) throw new Fault(range()); // the server would read 0 as the default
       return ms;
     },
     write: (v) => (Number(v ?? 0) === 0 ? '' : v === IMMEDIATELY ? '0' : spanText(Number(v), unit)),
@@ -133,7 +137,7 @@ function span(s: Setting): Behaviour {
       ((s.immediate || s.canBeOff) && v === IMMEDIATELY) ||
       (Number(v) >= s.min && Number(v) <= s.max)
         ? ''
-        : t('fromTo', { from: spanWords(s.min), to: spanWords(s.max) }),
+        : range(),
     words: (v, of) => {
       if (v === IMMEDIATELY) return t(s.canBeOff ? 'noLimit' : 'immediately');
       const ms = Number(v ?? 0) || byDefault(of);
