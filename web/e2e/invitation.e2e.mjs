@@ -96,7 +96,7 @@ test('an invitation from the settings offers single sign-on, and asks for no pas
   const invite = async () => {
     await press(boss, 'Create invitation');
     const url = await boss.page.getByRole('textbox', { name: 'The link' }).inputValue();
-    await boss.page.getByText('Works once, within 1 hour').waitFor();
+    await boss.page.getByText('Works once, within 7 days').waitFor();
     await press(boss, 'Done');
     return url;
   };

@@ -77,11 +77,15 @@ const LIVES = [
   [604_800_000, 'sevenDays'],
 ] as const;
 
+/** An invitation lasts as long as one that is sent by e-mail. */
+const INVITATION_MS = LIVES[2][0];
+
 /** Creates a link that signs the agent in once. It is shown here and cannot be displayed again. */
 function SignInLink({ agent }: { agent: Agent }) {
   const live = useLive();
   const [valid, setValid] = useState<number>(LIVES[0][0]);
   const [link, setLink] = useState('');
+  const [lasts, setLasts] = useState(valid);
   const [fault, setFault] = useState('');
   const [busy, setBusy] = useState(false);
   useHold(link && t('whenLinkDone'));
@@ -89,14 +93,27 @@ function SignInLink({ agent }: { agent: Agent }) {
     setBusy(true);
     setFault('');
     try {
-      const ok = await live.connection.call('issue_link', { agent: agent.id, valid_ms: valid, invitation });
+      const ms = invitation ? INVITATION_MS : valid;
+      const ok = await live.connection.call('issue_link', { agent: agent.id, valid_ms: ms, invitation });
+      setLasts(ms);
       setLink(`${address()}/login#link=${ok.link}`);
     } catch (error) {
       setFault(errorText(error));
     }
     setBusy(false);
   };
-  const life = t(LIVES.find(([ms]) => ms === valid)![1]);
+  const life = t(LIVES.find(([ms]) => ms === lasts)![1]);
+  const button = (invitation: boolean) => (
+    <button
+      type="button"
+      className="btn sm"
+      disabled={busy || agent.deactivated}
+      title={agent.deactivated ? t('accountOff') : undefined}
+      onClick={() => void make(invitation)}
+    >
+      {t(invitation ? 'makeInvitation' : 'makeLink')}
+    </button>
+  );
   return (
     <PlainRow label={t('signInLink')} hint={`${t('linkSignsIn', { name: agent.name })} ${t('invitationSetsUp')}`}>
       {link ? (
@@ -118,31 +135,24 @@ function SignInLink({ agent }: { agent: Agent }) {
         </>
       ) : (
         <>
-          <select
-            className="in"
-            aria-label={t('linkWorksFor')}
-            value={valid}
-            onChange={(e) => setValid(Number(e.target.value))}
-          >
-            {LIVES.map(([ms, name]) => (
-              <option key={ms} value={ms}>
-                {t(name)}
-              </option>
-            ))}
-          </select>
           <div className="row">
-            {[true, false].map((invitation) => (
-              <button
-                key={String(invitation)}
-                type="button"
-                className="btn sm"
-                disabled={busy || agent.deactivated}
-                title={agent.deactivated ? t('accountOff') : undefined}
-                onClick={() => void make(invitation)}
-              >
-                {t(invitation ? 'makeInvitation' : 'makeLink')}
-              </button>
-            ))}
+            {button(true)}
+            <span className="hint">{t('invitationLasts')}</span>
+          </div>
+          <div className="row link-life">
+            {button(false)}
+            <select
+              className="in"
+              aria-label={t('linkWorksFor')}
+              value={valid}
+              onChange={(e) => setValid(Number(e.target.value))}
+            >
+              {LIVES.map(([ms, name]) => (
+                <option key={ms} value={ms}>
+                  {t(name)}
+                </option>
+              ))}
+            </select>
           </div>
         </>
       )}

@@ -727,6 +727,7 @@ export const words = {
   noInvitations: 'تحتاج الدعوات بالبريد الإلكتروني إلى صندوق وارد له حساب بريد يرسلها.',
   chooseInvitationInbox: 'اختيار صندوق الوارد',
   makeInvitation: 'إنشاء دعوة',
+  invitationLasts: 'صالحة 7 أيام',
   invitationSetsUp: 'أعطِ الموظفين الجدد دعوة: فهي تطلب منهم أيضًا اختيار كلمة مرور.',
   makeLink: 'إنشاء رابط',
   charsFromTo: 'من {from} إلى {to} حرفًا، وهي الآن {n}',

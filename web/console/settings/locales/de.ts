@@ -770,6 +770,7 @@ export const words = {
   noInvitations: 'Einladungen per E-Mail brauchen einen Posteingang mit einem E-Mail-Konto, das sie sendet.',
   chooseInvitationInbox: 'Posteingang wählen',
   makeInvitation: 'Einladung erstellen',
+  invitationLasts: 'Gilt 7 Tage',
   invitationSetsUp: 'Geben Sie neuen Agenten eine Einladung: Damit wählen sie auch ein Passwort.',
   makeLink: 'Link erstellen',
   charsFromTo: '{from} bis {to} Zeichen, das sind {n}',

@@ -112,6 +112,7 @@ export const words = {
   noInvitations: 'Invitations by e-mail need an inbox with an e-mail account that sends them.',
   chooseInvitationInbox: 'Choose the inbox',
   makeInvitation: 'Create invitation',
+  invitationLasts: 'Lasts 7 days',
   invitationSetsUp: 'An invitation also asks a new agent to choose a password.',
   makeLink: 'Create link',
   charsFromTo: 'Use {from} to {to} characters (now {n})',

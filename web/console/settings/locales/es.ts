@@ -771,6 +771,7 @@ export const words = {
   noInvitations: 'Las invitaciones por correo necesitan una bandeja de entrada con una cuenta de correo que las envíe.',
   chooseInvitationInbox: 'Elegir la bandeja de entrada',
   makeInvitation: 'Crear una invitación',
+  invitationLasts: 'Vale 7 días',
   invitationSetsUp: 'Da una invitación a los agentes nuevos: también les pide elegir una contraseña.',
   makeLink: 'Crear un enlace',
   charsFromTo: 'De {from} a {to} caracteres, hay {n}',

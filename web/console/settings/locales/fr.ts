@@ -786,6 +786,7 @@ export const words = {
   noInvitations: 'Les invitations par e-mail nécessitent une boîte de réception dont le compte e-mail les envoie.',
   chooseInvitationInbox: 'Choisir la boîte de réception',
   makeInvitation: 'Créer une invitation',
+  invitationLasts: 'Valable 7 jours',
   invitationSetsUp: 'Donnez une invitation aux nouveaux conseillers : elle leur fait aussi choisir un mot de passe.',
   makeLink: 'Créer un lien',
   charsFromTo: 'De {from} à {to} caractères, il y en a {n}',

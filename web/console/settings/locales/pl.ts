@@ -752,6 +752,7 @@ export const words = {
   noInvitations: 'Zaproszenia e-mailem wymagają skrzynki z kontem e-mail, które je wysyła.',
   chooseInvitationInbox: 'Wybierz skrzynkę',
   makeInvitation: 'Utwórz zaproszenie',
+  invitationLasts: 'Ważne 7 dni',
   invitationSetsUp: 'Nowym konsultantom daj zaproszenie: poprosi ich też o wybranie hasła.',
   makeLink: 'Utwórz link',
   charsFromTo: 'Od {from} do {to} znaków, jest {n}',
