@@ -31,6 +31,14 @@ async function settings(more) {
 const CALENDAR = `BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VEVENT\r\nDTSTART;VALUE=DATE:20091231\r\nRRULE:FREQ=YEARLY\r\nSUMMARY:Silvester f\xfcr\r\n  alle\r\nEND:VEVENT\r
 BEGIN:VEVENT\r\nDTSTART:20091001T100000Z\r\nDTEND:20091001T110000Z\r\nSUMMARY:Meeting\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n`;
 
+test('the first hours in a centre without a time zone are in that of the browser', async () => {
+  await boss.call('put_settings', { ...(await boss.call('config')).settings, zone: '' });
+  const one = await settings({ timezoneId: 'Asia/Tokyo' });
+  await one.week.getByRole('switch', { name: /^Always open/ }).uncheck();
+  assert.equal(await one.week.getByLabel('Time zone').inputValue(), 'Asia/Tokyo');
+  await one.context.close();
+});
+
 test('ci: a week is set, copied and saved; a calendar is imported', async () => {
   const one = await settings();
   const { page, week } = one;

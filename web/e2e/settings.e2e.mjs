@@ -11,6 +11,7 @@ import { after, before, test } from 'node:test';
 import { accessible, accessibleInBothSchemes } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
+import { look } from './lib/look.mjs';
 import { administrator, key, stranger } from './lib/rest.mjs';
 
 let place;
@@ -503,14 +504,15 @@ test('a new centre: what it still needs, until the first conversation; the demo 
 
   const { url, admin_url, stop } = await empty();
   t.after(stop);
-  const one = await place.visitor({ url: admin_url });
+  const one = await place.visitor({ url: admin_url, timezoneId: 'Europe/Warsaw' });
   const { page } = one;
   await page.getByLabel('New password').fill('four unrelated words here');
   await page.getByRole('button', { name: 'Continue' }).click();
   const there = () => page.locator('.begin .done b').allTextContents();
   await page.getByText('Until the first conversation').waitFor();
   assert.deepEqual(await there(), []);
-  await accessible(one, 'a new centre');
+  assert.equal(await page.getByRole('combobox', { name: 'Time zone' }).inputValue(), 'Europe/Warsaw');
+  await look(one, 'new-centre');
   await page.getByRole('button', { name: 'Create queue' }).click();
   await page.getByRole('textbox', { name: 'Name of the inbox' }).fill('Shop');
   await page.keyboard.press('Enter');
@@ -525,6 +527,8 @@ test('a new centre: what it still needs, until the first conversation; the demo 
   await page.getByText('Your centre is running').waitFor();
   await page.locator('.begin > .row').getByRole('button').click();
   await page.waitForURL(/\/settings\/inboxes$/);
+  await page.goto(`${url}/settings/centre`);
+  assert.equal(await page.getByRole('combobox', { name: 'Time zone' }).inputValue(), 'Europe/Warsaw');
   await one.context.close();
 });
 

@@ -8,9 +8,12 @@ import { useEditor, useEditorState } from './editorContext';
 import { type Key as Text, t } from './locales';
 import { type Progress, type Step, STEPS } from './model/checklist';
 import { activeInboxes, activeIn, type Agent, idOf, keyOf } from './model/config';
+import { proposedZone } from './model/hours';
 import { FIRST, memberCounts, withRank } from './model/members';
 import { beginInbox, beginQueue } from './model/newObjects';
 import { useSave } from './SaveBar';
+import { FaultLine, useField } from './useField';
+import { ZoneInput } from './ZoneInput';
 import './checklist.css';
 
 const TEXTS: Record<Step, [name: Text, means: Text]> = {
@@ -65,7 +68,13 @@ function Controls({ step }: { step: Step }) {
   const live = useLive();
   const editor = useEditor();
   const { config, edits, saving } = useEditorState();
-  const [save, question] = useSave();
+  const [saveEdits, question] = useSave();
+  const [zone, setZone] = useState(proposedZone);
+  const asksZone = step === 'queue' && !config!.settings.zone;
+  const save = () => {
+    if (asksZone) editor.type('settings', 'zone', zone);
+    return saveEdits();
+  };
   const [queues, inbox, members] = [activeIn(config), activeInboxes(config)[0], memberCounts(config!)];
   const queue = queues.find((q) => (inbox ? q.id === inbox.queue : members[q.id])) ?? queues[0];
   const join = (id: string) => {
@@ -119,10 +128,31 @@ function Controls({ step }: { step: Step }) {
     ),
   };
   return (
-    <div className="row">
-      {controls[step]()}
-      {question}
-    </div>
+    <>
+      <div className="row">
+        {controls[step]()}
+        {question}
+      </div>
+      {asksZone && <CentreZone zone={zone} set={setZone} />}
+    </>
+  );
+}
+
+/** The time zone of the centre, which is saved with the first step. */
+function CentreZone({ zone, set }: { zone: string; set: (zone: string) => void }) {
+  const b = useField('settings', 'zone');
+  const change = (typed: string) => {
+    set(typed);
+    b.type(typed);
+  };
+  return (
+    <>
+      <div className="row">
+        <label htmlFor={b.id}>{b.f.label}</label>
+        <ZoneInput {...b.aria} value={zone} set={change} placeholder={b.f.none} />
+      </div>
+      <FaultLine b={b} />
+    </>
   );
 }
 

@@ -5,6 +5,7 @@ import { HoursField } from './HoursField';
 import { t } from './locales';
 import { type Attribute, idOf, type Key, kindOf } from './model/config';
 import { type Field, field } from './model/fields';
+import { proposedZone } from './model/hours';
 import { OverflowField } from './OverflowField';
 import { Row } from './Row';
 import { Searchable } from './Searchable';
@@ -149,7 +150,7 @@ function ZoneField({ of: key }: { of: Key }) {
   const b = useField(key, 'zone');
   return (
     <Row b={b}>
-      <ZoneInput {...b.aria} value={b.text} set={b.type} placeholder={b.f.none} />
+      <ZoneInput {...b.aria} value={b.text} set={b.type} placeholder={b.f.none} proposal={proposedZone()} />
     </Row>
   );
 }

@@ -22,6 +22,7 @@ import {
   knownZone,
   nextSpan,
   spanOf,
+  proposedZone,
   stateAt,
   WORKDAYS,
 } from './model/hours';
@@ -39,9 +40,12 @@ export function HoursField({ of: key }: { of: Key }) {
   const { config } = useEditorState();
   const hours = (b.value as Hours | undefined) ?? {};
   const centreZone = config?.settings.zone || 'UTC';
+  const limited = Boolean(hours.week || hours.holidays?.length);
   // Without week and dates the queue is always open, whatever its zone is: the server stores nothing then.
   const put = (part: Partial<Hours>) => {
-    const next = { ...hours, ...part };
+    // The first hours in a centre without a zone are meant in that of the person who enters them.
+    const zone = limited || config?.settings.zone ? '' : proposedZone();
+    const next = { ...hours, ...(zone && { zone }), ...part };
     b.set(next.week || next.holidays?.length ? next : {});
   };
   // A queue that is always open has no week on the server. This browser remembers it, for whoever opens the queue only
@@ -51,7 +55,6 @@ export function HoursField({ of: key }: { of: Key }) {
     if (on) local().set(kept, JSON.stringify(hours.week));
     put({ week: on ? undefined : ((JSON.parse(local().get(kept) ?? 'null') as Hours['week'] | null) ?? WORKDAYS) });
   };
-  const limited = Boolean(hours.week || hours.holidays?.length);
   const putDay = (day: DayName, spans: string[]) => put({ week: { ...hours.week, [day]: spans } });
   const copy = (from: DayName, to: string) => {
     const days = to === 'all' ? DAYS : to === 'work' ? DAYS.slice(0, 5) : [to as DayName];
@@ -101,6 +104,7 @@ export function HoursField({ of: key }: { of: Key }) {
             <ZoneInput
               id={`${b.id}-zone`}
               placeholder={centreZone}
+              proposal={config?.settings.zone ? '' : proposedZone()}
               value={hours.zone ?? ''}
               set={(zone) => put({ zone })}
             />

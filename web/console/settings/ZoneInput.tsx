@@ -2,12 +2,17 @@ import { type InputHTMLAttributes, useId } from 'react';
 import { t } from './locales';
 import { suggestZone, zones } from './model/hours';
 
-type Props = { value: string; set: (zone: string) => void } & InputHTMLAttributes<HTMLInputElement>;
+interface Props extends InputHTMLAttributes<HTMLInputElement> {
+  value: string;
+  set: (zone: string) => void;
+  /** The zone that is offered while the field is empty. */
+  proposal?: string;
+}
 
 /** A time zone, chosen from a list that typing narrows. For the name of a city it offers the zone. */
-export function ZoneInput({ value, set, ...input }: Props) {
+export function ZoneInput({ value, set, proposal, ...input }: Props) {
   const list = useId();
-  const suggestion = suggestZone(value);
+  const suggestion = value === '' ? proposal : suggestZone(value);
   return (
     <>
       <input

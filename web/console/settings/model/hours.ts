@@ -90,6 +90,12 @@ export function knownZone(zone: string): boolean {
   }
 }
 
+/** Returns the time zone of this browser, which is proposed where none is set; '' for UTC, which applies anyway. */
+export function proposedZone(): string {
+  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return zone !== 'UTC' && knownZone(zone) ? zone : '';
+}
+
 /** The names of the time zones that this browser knows. */
 export const zones = (): string[] => [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone')])];
 
