@@ -62,6 +62,23 @@ test('saves the whole object with the changed field, and has no change left', as
   expect([editor.state.edits.count, editor.state.config!.version]).toEqual([0, 32]);
 });
 
+test('a queue loses its last member and is archived in one save', async () => {
+  const { s, editor } = await loaded();
+  s.put('agent agt_1', { queues: [{ queue: 'que_1', rank: 1 }] });
+  await editor.load();
+  editor.set('agent agt_1', 'queues', []);
+  editor.set('queue que_1', 'archived', true);
+  editor.set('queue que_1', 'fallback', 'que_2');
+  expect(await editor.save()).toBe('saved');
+  const queue = { id: 'que_1', name: 'Support', pool: 'pol_1', fallback: 'que_2' };
+  expect(s.told).toEqual([
+    ['put_queue', queue],
+    ['put_agent', expect.objectContaining({ queues: [] })],
+    ['put_queue', { ...queue, archived: true }],
+  ]);
+  expect(editor.state.edits.count).toBe(0);
+});
+
 test('a new queue that is dropped leaves nobody in it, and no inbox that leads there', async () => {
   const { s, editor } = await loaded();
   s.put('inbox inb_1', { id: 'inb_1', name: 'Shop', style: 'live_return', queue: 'que_1' });

@@ -19,6 +19,7 @@ import { type Clash, Edits } from './edits';
 import { invalidText } from './invalidText';
 import { countsWith, moves, withRank } from './members';
 import { ConfigReader, type PageQuery, type Read, type Shown } from './reader';
+import { saveOrder, type Step } from './saveOrder';
 
 /** How often a save is retried automatically when others have saved in the meantime. */
 const AGAIN = 12;
@@ -261,11 +262,12 @@ export class SettingsEditor {
         return 'clash';
       }
       let refused: Kind | undefined;
-      const keys = this.#inOrder();
-      for (const key of keys) {
+      const steps = this.#steps();
+      for (const step of steps) {
+        const { key } = step;
         if (refused !== undefined && kindOf(key) !== refused) break;
-        const done = await this.#put(key);
-        if (this.#written.length >= keys.length / STEPS) this.#settle();
+        const done = await this.#put(step);
+        if (this.#written.length >= steps.length / STEPS) this.#settle();
         if (done === 'refused') refused = kindOf(key);
         if (done === 'clash' || this.#state.refused !== '') return done;
       }
@@ -294,33 +296,30 @@ export class SettingsEditor {
     }
   }
 
-  /**
-   * Returns the objects in the order in which they are written. New administrators come before other agents, so that
-   * the last administrator can give up the role. Teams follow their agents. The user's own account comes last, because the user may not be
-   * allowed to write anything after it.
-   */
-  #inOrder(): Key[] {
-    const { edits } = this.#state;
-    const own = keyOf('agent', this.#asker.self);
-    const turn = (key: Key) => {
-      if (kindOf(key) !== 'agent') return kindOf(key) === 'team' ? 3 : 0;
-      return key === own ? 4 : edits.edit(key, 'role')?.now === 'administrator' ? 1 : 2;
-    };
-    return edits.keys.sort((a, b) => turn(a) - turn(b));
+  #steps(): Step[] {
+    return saveOrder(this.#config, this.#state.edits, this.#asker.self);
   }
 
-  async #put(key: Key, again = AGAIN): Promise<Saved> {
-    const value = this.of<Thing>(key);
+  /** Returns the object that a step writes. */
+  #valueOf({ key, later = [] }: Step): Thing | undefined {
+    return later.reduce((edits, name) => edits.drop(key, name), this.#state.edits).of(this.#config, key);
+  }
+
+  async #put(step: Step, again = AGAIN): Promise<Saved> {
+    const { key, later = [] } = step;
+    const value = this.#valueOf(step);
     const { objects, fresh } = this.#state.edits;
     if (!value || !(objects.has(key) || fresh.has(key))) return 'saved';
     try {
       const version = await this.#write(key, value);
-      this.#written.push({ key, value, names: Object.keys(objects.get(key) ?? {}), version });
+      const names = Object.keys(objects.get(key) ?? {}).filter((name) => !later.includes(name));
+      this.#written.push({ key, value, names, version });
       if (version === 0) this.#settle();
       if (version === 0) await this.load();
       return 'saved';
     } catch (error) {
-      if (again > 0 && error instanceof Refusal && error.code === 'config_changed') return this.#behind(key, again - 1);
+      if (again > 0 && error instanceof Refusal && error.code === 'config_changed')
+        return this.#behind(step, again - 1);
       this.#refuse(key, error);
       return 'refused';
     }
@@ -368,9 +367,9 @@ export class SettingsEditor {
 
   /** Returns the commands that a save would send now, in their order. */
   commands(): Command[] {
-    return this.#inOrder().flatMap((key) => {
-      const value = this.of<Thing>(key);
-      return value ? this.#commands(key, value) : [];
+    return this.#steps().flatMap((step) => {
+      const value = this.#valueOf(step);
+      return value ? this.#commands(step.key, value) : [];
     });
   }
 
@@ -387,10 +386,10 @@ export class SettingsEditor {
    * Handles a save by somebody else in the meantime: reads their changes, and writes again unless they conflict with
    * the changes here.
    */
-  async #behind(key: Key, again: number): Promise<Saved> {
+  async #behind(step: Step, again: number): Promise<Saved> {
     if (AGAIN - again > AT_ONCE) await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     this.#take(await this.#reader.read());
-    if (this.#state.clashes.length === 0) return this.#put(key, again);
+    if (this.#state.clashes.length === 0) return this.#put(step, again);
     this.#set({ theirs: this.#config.version });
     return 'clash';
   }
