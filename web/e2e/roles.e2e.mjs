@@ -67,7 +67,7 @@ test('an administrator learns that nobody has access to a queue with open conver
   const entries = page.getByRole('region', { name: /^Needs attention/ }).getByRole('listitem');
   const entry = entries.filter({ hasText: 'Support has open conversations, but nobody has access' });
   const settings = await entry.getByRole('link', { name: /^Add members/ }).getAttribute('href');
-  assert.equal(settings, `/settings/queues/${ids.support}`);
+  assert.equal(settings, `/settings/queues/${ids.support}#members`);
   await look(one, 'wall-unseen');
   await centre.agents.Lindiwe.call('put_member', { queue: ids.support, agent: centre.agents.Marta.id });
   await entry.waitFor({ state: 'detached' });

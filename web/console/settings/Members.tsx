@@ -10,7 +10,7 @@ import { Skeleton } from '../ui/Placeholders';
 import { Slots } from '../ui/Slots';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
-import { type Agent, byId, keyOf, same } from './model/config';
+import { type Agent, byId, keyOf, type Queue, same } from './model/config';
 import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
 import { Section } from './Section';
 import { useShownAgents } from './useShownAgents';
@@ -32,8 +32,12 @@ export function Members({ queue }: { queue: string }) {
   const { shown, pager } = usePaged(all, PAGE, t('members'));
   useAgentStates(shown);
   const others = now.filter((a) => !a.deactivated && !listed.has(a.id));
-  const put = (a: Agent, rank: number | null) =>
+  const archived = editor.of<Queue>(keyOf('queue', queue))?.archived;
+  const put = (a: Agent, rank: number | null) => {
+    // An archived queue can have no members.
+    if (archived && rank !== null) editor.set(keyOf('queue', queue), 'archived', false);
     editor.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
+  };
   const finder = useAgentSearch('', (id) => {
     void editor.want({ agents: [id] }).then(() => {
       const agent = editor.of<Agent>(keyOf('agent', id));
@@ -56,7 +60,7 @@ export function Members({ queue }: { queue: string }) {
       summary={count('nAgents', all.length - left)}
     >
       <div>
-        {all.length === 0 && <p className="hint none">{t('nobodyMember')}</p>}
+        {all.length === 0 && <p className="hint none">{t(archived ? 'memberRestores' : 'nobodyMember')}</p>}
         <ul className="mems">
           {shown.map((a) => (
             <MemberRow key={a.id} agent={a} queue={queue} put={(rank) => put(a, rank)} />

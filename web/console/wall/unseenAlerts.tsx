@@ -15,7 +15,7 @@ export function unseenAlerts(queues: Queues): (Alert & { to?: undefined; act: Re
     about: name,
     words: t('needUnseenQueue', { name: '{name}' }),
     act: (
-      <Link className="btn sm" to={`/settings/queues/${id}`}>
+      <Link className="btn sm" to={`/settings/queues/${id}#members`}>
         {t('addMembers')}
         <span className="vh">
           : <bdi>{name}</bdi>

@@ -1127,6 +1127,7 @@ export const words = {
   leaveNow: 'المغادرة دون حفظ',
   wouldBeLost: { other: 'تغييرات غير محفوظة ستضيع: {n}.' },
   theCentreWord: 'المركز',
+  memberRestores: 'هذه القائمة مؤرشفة. إضافة عضو تستعيدها.',
   nobodyMember: 'لا أحد بعد: تنتظر المحادثات هنا حتى يوجد عضو.',
   addMember: 'إضافة عضو',
   addMemberDots: 'إضافة عضو…',

@@ -1206,6 +1206,7 @@ export const words = {
     other: '{n} Änderungen sind nicht gespeichert und gingen verloren.',
   },
   theCentreWord: 'das Contact Center',
+  memberRestores: 'Diese Warteschlange ist archiviert. Ein neues Mitglied stellt sie wieder her.',
   nobodyMember: 'Noch niemand: Gespräche warten hier, bis es ein Mitglied gibt.',
   addMember: 'Mitglied hinzufügen',
   addMemberDots: 'Mitglied hinzufügen…',

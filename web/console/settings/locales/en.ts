@@ -525,6 +525,7 @@ export const words = {
     other: '{n} changes are not saved and would be lost.',
   },
   theCentreWord: 'the centre',
+  memberRestores: 'This queue is archived. Adding a member restores it.',
   nobodyMember: 'No members yet. Conversations wait until you add one.',
   addMember: 'Add member',
   addMemberDots: 'Add member…',

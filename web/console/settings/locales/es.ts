@@ -1194,6 +1194,7 @@ export const words = {
     other: '{n} cambios no están guardados y se perderían.',
   },
   theCentreWord: 'el centro',
+  memberRestores: 'Esta cola está archivada. Al añadir un miembro se restaura.',
   nobodyMember: 'Aún nadie: las conversaciones esperan aquí hasta que haya un miembro.',
   addMember: 'Añadir un miembro',
   addMemberDots: 'Añadir un miembro…',

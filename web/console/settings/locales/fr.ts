@@ -1213,6 +1213,7 @@ export const words = {
     other: '{n} modifications ne sont pas enregistrées et seraient perdues.',
   },
   theCentreWord: 'le centre',
+  memberRestores: 'Cette file est archivée. Ajouter un membre la restaure.',
   nobodyMember: 'Encore personne : les conversations attendent ici qu’il y ait un membre.',
   addMember: 'Ajouter un membre',
   addMemberDots: 'Ajouter un membre…',

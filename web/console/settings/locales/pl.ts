@@ -1166,6 +1166,7 @@ export const words = {
   leaveNow: 'Wyjdź bez zapisywania',
   wouldBeLost: { other: 'Niezapisane zmiany, które zostaną utracone: {n}.' },
   theCentreWord: 'centrum',
+  memberRestores: 'Ta kolejka jest zarchiwizowana. Dodanie członka ją przywróci.',
   nobodyMember: 'Jeszcze nikogo: rozmowy czekają tu na pierwszego członka.',
   addMember: 'Dodaj członka',
   addMemberDots: 'Dodaj członka…',
