@@ -238,13 +238,26 @@ test('whoever takes the last member out of a queue is told who waits there, and 
   await boss.call('put_agent', { ...marta, queues: [...marta.queues, { queue: repairs, rank: 1 }] });
   const anna = stranger(place.demo.base, inbox);
   const { conv } = await anna('start', { name: 'Anna', email: 'anna@posteo.example', text: 'It is broken' });
+  const ticket = (name) =>
+    stranger(place.demo.base, inbox)('ticket', {
+      name,
+      email: `${name}@posteo.example`,
+      subject: 'Lamp',
+      text: 'Dark',
+    });
+  await ticket('ben');
+  const owner = await fresh('agent');
+  await owner.presence('Online');
+  const held = (await ticket('cem')).conv;
+  await boss.call('assign', { conv: held, agent: marta.id, forced: true });
 
   const one = await admin(`/settings/queues/${repairs}`);
   const { page } = one;
   const warning = page.getByRole('region', { name: 'Repairs without members' });
   await page.getByRole('button', { name: 'Remove Marta Kowalczyk' }).click();
-  await warning.getByText('1 customer waits there now.').waitFor();
-  await accessible(one, 'the last member leaves');
+  await warning.getByText('2 customers wait there now.').waitFor();
+  await page.getByText('1 open conversation stays with Marta Kowalczyk.').waitFor();
+  await look(one, 'last-member');
   await page.getByRole('button', { name: 'Keep Marta Kowalczyk' }).click();
   await warning.waitFor({ state: 'detached' });
 
@@ -254,10 +267,23 @@ test('whoever takes the last member out of a queue is told who waits there, and 
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await one.go(`queues/${repairs}`);
   await page.getByRole('button', { name: 'Remove Marta Kowalczyk' }).click();
+  await warning.getByText('Waiting customers move to Support.').waitFor();
+  await page.getByText('1 open conversation stays with Marta Kowalczyk.').waitFor(); // she serves Support
+  await boss.call('put_inbox', { id: inbox, name: 'Repairs', style: 'live', queue: support.id });
+  await page.getByRole('switch', { name: /^Archive queue/ }).check();
   await one.save();
   await one.saved();
-  assert.equal((await queue('Repairs')).fallback, support.id);
-  await until(async () => (await boss.call('list', { queue: repairs })).total === 0, 'the customer in Support');
+  const { fallback, archived } = await queue('Repairs');
+  assert.deepEqual([fallback, archived], [support.id, true]);
+  const left = async () => (await boss.call('list', { queue: repairs })).rows.map((row) => row.conv);
+  await until(async () => (await left()).length === 1, 'the customers in Support');
+  assert.deepEqual(await left(), [held]);
+
+  await page.getByText('This queue is archived. Adding a member restores it.').waitFor();
+  await page.getByRole('combobox', { name: 'Add member' }).selectOption({ label: 'Marta Kowalczyk' });
+  await one.save();
+  await until(async () => !(await queue('Repairs')).archived, 'the restored queue');
+  await owner.context.close();
   await anna('end', { conv });
   await one.context.close();
 });

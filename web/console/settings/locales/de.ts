@@ -880,8 +880,17 @@ export const words = {
     other:
       '{n} offene Gespräche gehen zurück in die Warteschlange: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.',
   },
+  stayWith: { one: '{n} offenes Gespräch bleibt bei {name}.', other: '{n} offene Gespräche bleiben bei {name}.' },
+  goToQueue: {
+    one: '{n} offenes Gespräch geht an {queue}: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.',
+    other:
+      '{n} offene Gespräche gehen an {queue}: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.',
+  },
   losesLast: '{queue} verliert das letzte Mitglied.',
   customersWaitThere: { one: 'Dort wartet jetzt {n} Kunde.', other: 'Dort warten jetzt {n} Kunden.' },
+  customersMoveTo: 'Wartende Kunden wechseln zu {queue}.',
+  customersFollowInbox:
+    'Kunden wechseln nur, wenn ihr Thema oder Posteingang zu einer Warteschlange mit Mitgliedern führt. Die anderen warten weiter.',
   defaultMark: ', Standard',
   noneOption: 'Keine',
 

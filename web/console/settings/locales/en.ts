@@ -221,8 +221,17 @@ export const words = {
     other:
       '{n} open conversations go back to the queue: at once if the customer waits for an answer, otherwise with their next message.',
   },
+  stayWith: { one: '{n} open conversation stays with {name}.', other: '{n} open conversations stay with {name}.' },
+  goToQueue: {
+    one: '{n} open conversation goes to {queue}: at once if the customer waits for an answer, otherwise with their next message.',
+    other:
+      '{n} open conversations go to {queue}: at once if the customer waits for an answer, otherwise with their next message.',
+  },
   losesLast: '{queue} loses its last member.',
   customersWaitThere: { one: '{n} customer waits there now.', other: '{n} customers wait there now.' },
+  customersMoveTo: 'Waiting customers move to {queue}.',
+  customersFollowInbox:
+    'Customers move only if their topic or inbox leads to a queue with members. The others keep waiting.',
   defaultMark: ', default',
   noneOption: 'None',
 

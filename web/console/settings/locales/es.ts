@@ -880,8 +880,20 @@ export const words = {
     other:
       '{n} conversaciones abiertas vuelven a la cola: de inmediato si el cliente espera respuesta; si no, con su próximo mensaje.',
   },
+  stayWith: {
+    one: '{n} conversación abierta se queda con {name}.',
+    other: '{n} conversaciones abiertas se quedan con {name}.',
+  },
+  goToQueue: {
+    one: '{n} conversación abierta pasa a {queue}: de inmediato si el cliente espera respuesta; si no, con su próximo mensaje.',
+    other:
+      '{n} conversaciones abiertas pasan a {queue}: de inmediato si el cliente espera respuesta; si no, con su próximo mensaje.',
+  },
   losesLast: '{queue} pierde a su último miembro.',
   customersWaitThere: { one: 'Ahora espera allí {n} cliente.', other: 'Ahora esperan allí {n} clientes.' },
+  customersMoveTo: 'Los clientes en espera pasan a {queue}.',
+  customersFollowInbox:
+    'Los clientes solo cambian de cola si su tema o bandeja de entrada lleva a una cola con miembros. Los demás siguen esperando.',
   defaultMark: ', predeterminado',
   noneOption: 'Ninguna',
 

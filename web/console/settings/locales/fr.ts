@@ -896,8 +896,20 @@ export const words = {
     other:
       '{n} conversations ouvertes retournent dans la file : tout de suite si le client attend une réponse, sinon à son prochain message.',
   },
+  stayWith: {
+    one: '{n} conversation ouverte reste chez {name}.',
+    other: '{n} conversations ouvertes restent chez {name}.',
+  },
+  goToQueue: {
+    one: '{n} conversation ouverte passe dans {queue} : tout de suite si le client attend une réponse, sinon à son prochain message.',
+    other:
+      '{n} conversations ouvertes passent dans {queue} : tout de suite si le client attend une réponse, sinon à son prochain message.',
+  },
   losesLast: '{queue} perd son dernier membre.',
   customersWaitThere: { one: '{n} client y attend en ce moment.', other: '{n} clients y attendent en ce moment.' },
+  customersMoveTo: 'Les clients en attente passent dans {queue}.',
+  customersFollowInbox:
+    'Les clients ne changent de file que si leur sujet ou leur boîte de réception mène à une file qui a des membres. Les autres continuent d’attendre.',
   defaultMark: ', par défaut',
   noneOption: 'Aucune',
 

@@ -857,8 +857,16 @@ export const words = {
     other:
       'Otwarte rozmowy, które wrócą do kolejki: {n}. Od razu, jeśli klient czeka na odpowiedź, w przeciwnym razie z jego następną wiadomością.',
   },
+  stayWith: { other: 'Otwarte rozmowy, które {name} zachowa: {n}.' },
+  goToQueue: {
+    other:
+      'Otwarte rozmowy, które trafią do kolejki {queue}: {n}. Od razu, jeśli klient czeka na odpowiedź, w przeciwnym razie z jego następną wiadomością.',
+  },
   losesLast: '{queue} traci ostatniego członka.',
   customersWaitThere: { other: 'Czeka tam teraz klientów: {n}.' },
+  customersMoveTo: 'Czekający klienci trafią do kolejki {queue}.',
+  customersFollowInbox:
+    'Klienci zmienią kolejkę tylko wtedy, gdy ich temat lub skrzynka prowadzi do kolejki z członkami. Pozostali będą dalej czekać.',
   defaultMark: ', domyślnie',
   noneOption: 'Brak',
 
