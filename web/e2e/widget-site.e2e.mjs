@@ -126,7 +126,11 @@ test('ci: agents see a route behind # and the converted values of a page', async
   const { attributes } = (await admin.call('view', { conv })).row;
   assert.deepEqual(attributes, { order_id: '4471', seats: 12, since: '2020-05-06' });
 
-  await marta.page.getByRole('spinbutton', { name: 'seats' }).fill('00340434161094042557');
+  const seats = marta.page.getByRole('textbox', { name: 'seats' });
+  await seats.clear();
+  await seats.pressSequentially('1,250\n');
+  await until(async () => (await admin.call('view', { conv })).row.attributes.seats === 1250, 'a thousand and more');
+  await seats.fill('00340434161094042557');
   await marta.page.keyboard.press('Enter');
   await marta.page.getByText('This number has too many digits').waitFor();
 });
@@ -139,8 +143,11 @@ test('ci: the form refuses a number whose digits would be lost, and an emoji has
   await anna.frame.getByLabel('Parcel').fill('00340434161094042557');
   await anna.begin({ text: '❤' });
   await anna.frame.getByText('This number has too many digits').waitFor();
-  await anna.frame.getByLabel('Parcel').fill('4711');
+  await anna.frame.getByLabel('Parcel').fill('4,711');
   await anna.begin({ text: '❤' });
+  const started = async () => (await admin.call('list')).rows.find((row) => row.last?.text === '❤');
+  const { conv } = await until(started, 'the conversation');
+  assert.equal((await admin.call('view', { conv })).row.attributes.parcel, 4711);
   const [own, text] = await anna.frame
     .locator('.b.big')
     .evaluate((emoji) => [emoji, document.body].map((one) => getComputedStyle(one).color));

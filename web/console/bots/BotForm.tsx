@@ -76,6 +76,7 @@ export function BotForm({ bot, saved }: Props) {
       )}
       <TextField
         type="number"
+        step="any"
         name="timeout_ms"
         label={t('botTimeout')}
         hint={t('botTimeoutHint')}

@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import type { Attribute } from '../settings/model/config';
+import { NumberInput } from '../ui/NumberInput';
 import { t } from './locales';
 
 /** The name of the value of a checkbox. */
@@ -28,8 +29,10 @@ export function AttributeValue({ of: { name, type, choices = [] }, value, set }:
             </option>
           ))}
         </select>
+      ) : type === 'number' ? (
+        <NumberInput id={id} className="in" dir="auto" value={value} change={set} />
       ) : (
-        <input {...field} type={type === 'link' ? 'url' : type} step="any" dir="auto" maxLength={1_000} />
+        <input {...field} type={type === 'link' ? 'url' : type} dir="auto" maxLength={1_000} />
       )}
     </>
   );

@@ -20,6 +20,7 @@ import { FormBar } from '../settings/FormBar';
 import { t as settingsText } from '../settings/locales';
 import { useHold } from '../shell/Upgrade';
 import { Confirm } from '../ui/Confirm';
+import { NumberInput } from '../ui/NumberInput';
 import { t } from './locales';
 import type { Draft, Put } from './useDraft';
 import './integrations.css';
@@ -83,6 +84,11 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
   /** Returns whether the draft is saved. */
   const submit = async () => {
     if (busy) return false;
+    const unread = [...box.current!.querySelectorAll('input')].find((input) => input.validity.customError);
+    if (unread) {
+      unread.closest('details')?.setAttribute('open', '');
+      return unread.reportValidity();
+    }
     if (question) setAsking(true);
     return !question && save();
   };
@@ -131,10 +137,22 @@ export const refusalText = (refusal: unknown): string =>
 
 type TextProps = { label: string; hint?: string; value: string; change: (value: string) => void };
 
-/** One line of text with its label. It shows a refusal of the command's field `name`. */
+/**
+ * One line of text with its label. It shows a refusal of the command's field `name`. A number is whole, unless `step`
+ * is "any".
+ */
 export function TextField({ label, hint, change, ...input }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
   const id = useId();
   const { error } = useFault(input.name);
+  const field = {
+    id,
+    className: 'in',
+    dir: input.type === 'url' ? 'ltr' : 'auto',
+    autoComplete: 'off',
+    'aria-invalid': error ? true : undefined,
+    'aria-describedby': error ? `${id}-fault` : hint && `${id}-hint`,
+    ...input,
+  };
   return (
     <div className="frow">
       <div className="about">
@@ -148,16 +166,11 @@ export function TextField({ label, hint, change, ...input }: TextProps & InputHT
         )}
       </div>
       <div className="control">
-        <input
-          id={id}
-          className="in"
-          dir={input.type === 'url' ? 'ltr' : 'auto'}
-          autoComplete="off"
-          aria-invalid={error ? true : undefined}
-          aria-describedby={error ? `${id}-fault` : hint && `${id}-hint`}
-          onChange={(e) => change(e.target.value)}
-          {...input}
-        />
+        {input.type === 'number' ? (
+          <NumberInput {...field} whole={input.step !== 'any'} change={change} />
+        ) : (
+          <input onChange={(e) => change(e.target.value)} {...field} />
+        )}
         {error && (
           <p id={`${id}-fault`} className="fault" role="alert">
             {error}

@@ -5,6 +5,7 @@ import { Chips } from '../conversation/properties/lazyProperties';
 import { nameOf, rated, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { oneLine } from '../format/text';
+import { numberText } from '../format/typedNumber';
 import { lasted } from '../format/units';
 import { t as main } from '../i18n';
 import { useLive, useNow } from '../session/context';
@@ -41,7 +42,12 @@ function TimeLeft({ row }: { row: ListRow }) {
 function AttributeCell({ row, column: { name, area } }: { row: ListRow; column: Column }) {
   if (typeof name === 'string' || !Object.hasOwn(row.attributes ?? {}, name.key)) return null;
   const value = row.attributes![name.key] as string | number | boolean;
-  const text = typeof value === 'boolean' ? t(value ? 'cellYes' : 'cellNo') : String(value);
+  const text =
+    typeof value === 'boolean'
+      ? t(value ? 'cellYes' : 'cellNo')
+      : typeof value === 'number'
+        ? numberText(value)
+        : value;
   return (
     <span className="sub cut cell" style={{ gridArea: area }} title={text}>
       <bdi>{text}</bdi>

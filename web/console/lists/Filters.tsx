@@ -1,6 +1,5 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { losesDigits } from '../../kit/number';
 import { PRIORITIES, useProperties } from '../conversation/properties/Labels';
 import { periodOf } from '../reports/report';
 import { useLiveState, useNow, useZone } from '../session/context';
@@ -10,6 +9,7 @@ import type { Attribute } from '../settings/model/config';
 import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
+import { NumberInput } from '../ui/NumberInput';
 import { usePhone } from '../ui/mediaQuery';
 import { useChange, useTyped } from '../ui/useTyped';
 import { allPath } from './buckets';
@@ -213,29 +213,15 @@ function Typed({
   type: 'search' | 'text' | 'url' | 'date' | 'number';
 }) {
   const [text, setText] = useTyped(field);
-  const problemId = useId();
-  const tooLong = type === 'number' && losesDigits(text);
+  const input = { dir: 'auto', maxLength: 200, 'aria-label': label, placeholder: label, value: text };
+  if (type === 'number') return <NumberInput {...input} className="in" eager change={setText} />;
   return (
-    <>
-      <input
-        type={type}
-        step="any"
-        className={`in ${type === 'search' ? 'ltext' : ''}`}
-        dir="auto"
-        maxLength={200}
-        aria-label={label}
-        aria-invalid={tooLong || undefined}
-        aria-describedby={tooLong ? problemId : undefined}
-        placeholder={label}
-        value={text}
-        onChange={(e) => setText(e.target.value)}
-      />
-      {tooLong && (
-        <span id={problemId} className="t-bad" role="alert">
-          {t('numberLong')}
-        </span>
-      )}
-    </>
+    <input
+      {...input}
+      type={type}
+      className={`in ${type === 'search' ? 'ltext' : ''}`}
+      onChange={(e) => setText(e.target.value)}
+    />
   );
 }
 

@@ -1,6 +1,8 @@
 import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { numberText } from '../format/typedNumber';
 import { parseSpan } from '../settings/model/span';
+import { NumberInput } from '../ui/NumberInput';
 import { useAgentMenu } from '../settings/useShownAgents';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
@@ -125,18 +127,15 @@ export function ValueInput({ input, ...props }: Omit<ControlProps, 'label'> & { 
     );
   if (input.options) return <Select {...props} label={t('ruleValue')} options={input.options} />;
   const { value, set, ...invalid } = props;
+  const field = { ...invalid, className: 'in rule-value', 'aria-label': t('ruleValue'), dir: 'auto', value };
+  if (input.type === 'number') return <NumberInput {...field} change={set} />;
   return (
     <>
       <input
-        {...invalid}
-        className="in rule-value"
-        aria-label={t('ruleValue')}
+        {...field}
         type={input.type ?? 'text'}
-        step="any"
-        dir="auto"
         autoComplete="off"
         list={input.suggestions && id}
-        value={value}
         onChange={(e) => set(e.target.value)}
       />
       {input.suggestions && (
@@ -158,7 +157,7 @@ const UNITS = [
 
 function durationText(ms: number): string {
   const [unit, size] = UNITS.find(([, one]) => ms % one === 0) ?? ['s', 1_000];
-  return `${ms / size} ${unit}`;
+  return `${numberText(ms / size)} ${unit}`;
 }
 
 /** A duration such as `2 h`; a number alone is minutes. It is undefined if empty, and NaN if it cannot be read. */

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { typedNumber } from '../format/typedNumber';
 import { LANGUAGES } from '../i18n';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -155,8 +156,12 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
     const value: Record<string, unknown> = {};
     for (const field of box.current!.querySelectorAll<HTMLInputElement>('[name]')) {
       if (field.type === 'checkbox') value[field.name] = field.checked;
-      else if (field.value.trim() !== '')
-        value[field.name] = field.type === 'number' ? Number(field.value) : field.value.trim();
+      else if (field.value.trim() !== '') value[field.name] = field.value.trim();
+    }
+    if (typeof value.port === 'string') {
+      const { digits, problem } = typedNumber(value.port, true);
+      if (problem) return blame('port');
+      value.port = Number(digits);
     }
     if (!value.host) return blame('host'); // without a server, the account would be removed
     if (value.password && !value.user) return blame('user');
@@ -217,7 +222,7 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
       {wrong(name)}
     </div>
   );
-  const port = field('port', 'mailPort', { type: 'number', min: 1, max: 65535, placeholder: PORTS[part][security] });
+  const port = field('port', 'mailPort', { inputMode: 'numeric', placeholder: PORTS[part][security] });
   const encryption = (
     <div>
       <label className="lbl" htmlFor={`${part}-security`}>

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useState } from 'react';
-import { useLiveState } from '../session/context';
+import { useLive, useLiveState } from '../session/context';
 import { presenceGlyph, presenceWord } from '../session/me';
 import { useAgentStates } from '../session/useAgents';
 import { Avatar } from '../ui/Avatar';
@@ -143,10 +143,20 @@ function MemberRow({ agent, queue, put }: { agent: Agent; queue: string; put: (r
 /** A field for a rank from 1 to 100; it may be empty while somebody is typing. */
 export function RankBox({ label, rank, put }: { label: string; rank: number; put: (rank: number) => void }) {
   const [typed, setTyped] = useState<string | null>(null);
+  const live = useLive();
+  const [before, setBefore] = useState(rank);
+  const isRank = (text: string) => /^\d{1,3}$/.test(text) && Number(text) >= FIRST && Number(text) <= LAST;
+  const wrong = typed !== null && typed !== '' && !isRank(typed);
   const read = (text: string) => {
+    if (typed === null) setBefore(rank);
     setTyped(text);
-    const n = Number(text);
-    if (/^\d{1,3}$/.test(text) && n >= FIRST && n <= LAST) put(n);
+    if (isRank(text)) put(Number(text));
+    // The beginning of "150" or "1,5" was a rank, which must not stay.
+    else if (typed !== null && rank !== before) put(before);
+  };
+  const leave = () => {
+    if (wrong) live.toast(`${label}: ${t('fromTo', { from: FIRST, to: LAST })}`, { bad: true });
+    setTyped(null);
   };
   return (
     <span className="in rank">
@@ -157,7 +167,8 @@ export function RankBox({ label, rank, put }: { label: string; rank: number; put
         aria-label={label}
         value={typed ?? String(rank)}
         onChange={(e) => read(e.target.value)}
-        onBlur={() => setTyped(null)}
+        aria-invalid={wrong || undefined}
+        onBlur={leave}
         onKeyDown={(e) => e.altKey && setTyped(null)}
       />
     </span>

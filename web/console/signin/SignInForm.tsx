@@ -93,6 +93,7 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
       <TextField
         name="max_session_ms"
         type="number"
+        step="any"
         min={1}
         max={720}
         label={t('ssoMaxSession')}

@@ -1,8 +1,8 @@
 import type { BodyOf, EventOf, Row } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
-import { losesDigits } from '../../../kit/number';
 import { day } from '../../format/clock';
+import { numberText, typedNumber } from '../../format/typedNumber';
 import { number } from '../../i18n';
 import { type Key, t } from '../../lists/locales';
 import { useLive, useNow } from '../../session/context';
@@ -173,8 +173,10 @@ function Field({
     if (typed === null && !field.validity.badInput) return;
     if (field.validity.badInput) return setProblem(t('valueRefused'));
     const text = field.value.trim();
-    if (a.type === 'number' && losesDigits(text)) return setProblem(t('numberLong'));
-    put(text === '' ? null : a.type === 'number' ? Number(text) : text);
+    if (text === '' || a.type !== 'number') return put(text || null);
+    const read = typedNumber(text);
+    if (read.problem) setProblem(read.problem);
+    else put(Number(read.digits));
   };
   const keys = (e: KeyboardEvent) => {
     if (e.key === 'Enter') save();
@@ -222,11 +224,10 @@ function Field({
       <input
         {...common}
         className="in"
-        type={a.type === 'link' ? 'url' : a.type}
-        step="any"
+        type={a.type === 'link' ? 'url' : a.type === 'date' ? 'date' : 'text'}
         dir="auto"
         autoComplete="off"
-        value={typed ?? String(value ?? '')}
+        value={typed ?? (typeof value === 'number' ? numberText(value) : String(value ?? ''))}
         onChange={(e) => setTyped(e.target.value)}
         onBlur={save}
         onKeyDown={keys}

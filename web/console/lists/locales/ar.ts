@@ -141,7 +141,6 @@ export const words = {
   lacks: 'لم تُحل المحادثة. السمات الناقصة: {names}',
   fillIn: 'تعبئة',
   valueRefused: 'هذه القيمة غير مسموح بها',
-  numberLong: 'خانات هذا الرقم كثيرة جدًا',
   needsLink: 'يجب أن يبدأ الرابط بـ https:// أو http://',
   openLink: 'فتح {name}',
   noValue: 'بلا قيمة',

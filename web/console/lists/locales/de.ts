@@ -137,7 +137,6 @@ export const words = {
   lacks: 'Nicht gelöst. Diese Attribute fehlen: {names}',
   fillIn: 'Ausfüllen',
   valueRefused: 'Dieser Wert ist nicht erlaubt',
-  numberLong: 'Diese Zahl hat zu viele Stellen',
   needsLink: 'Der Link muss mit https:// oder http:// beginnen',
   openLink: '{name} öffnen',
   noValue: 'kein Wert',

@@ -136,7 +136,6 @@ export const words = {
   lacks: 'Not resolved. These attributes are missing: {names}',
   fillIn: 'Fill in',
   valueRefused: 'This value is not allowed',
-  numberLong: 'This number has too many digits',
   needsLink: 'The link must begin with https:// or http://',
   openLink: 'Open {name}',
   noValue: 'no value',

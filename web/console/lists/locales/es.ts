@@ -137,7 +137,6 @@ export const words = {
   lacks: 'No resuelta. Faltan estos atributos: {names}',
   fillIn: 'Rellenar',
   valueRefused: 'Este valor no está permitido',
-  numberLong: 'Este número tiene demasiadas cifras',
   needsLink: 'El enlace debe empezar por https:// o http://',
   openLink: 'Abrir {name}',
   noValue: 'sin valor',

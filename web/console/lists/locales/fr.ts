@@ -136,7 +136,6 @@ export const words = {
   lacks: 'Non résolue. Il manque ces attributs : {names}',
   fillIn: 'Remplir',
   valueRefused: 'Cette valeur n’est pas autorisée',
-  numberLong: 'Ce nombre a trop de chiffres',
   needsLink: 'Le lien doit commencer par https:// ou http://',
   openLink: 'Ouvrir {name}',
   noValue: 'aucune valeur',

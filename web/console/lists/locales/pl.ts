@@ -140,7 +140,6 @@ export const words = {
   lacks: 'Nie rozwiązano. Brakuje atrybutów: {names}',
   fillIn: 'Uzupełnij',
   valueRefused: 'Ta wartość jest niedozwolona',
-  numberLong: 'Ta liczba ma za dużo cyfr',
   needsLink: 'Link musi zaczynać się od https:// lub http://',
   openLink: 'Otwórz: {name}',
   noValue: 'brak wartości',

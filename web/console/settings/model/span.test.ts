@@ -13,6 +13,7 @@ test.each([
   ['4 days', 'h', 345_600_000],
   [' 2  min ', 's', 120_000],
   ['1,5', 'min', 90_000],
+  ['1,440 min', 's', 86_400_000],
 ] as const)('%s in a field of %s is %d ms', (text, unit, ms) => {
   expect(parseSpan(text, unit)).toBe(ms);
 });
@@ -23,7 +24,7 @@ test.each(['', 'soon', '-3', '1:99', '3 weeks', '1:2:3:4', '3 s s', '0x10', '1e3
 
 test('what a field shows is read as the same length', () => {
   for (const unit of ['s', 'min', 'h'] as const) {
-    for (const ms of [1_000, 20_000, 90_000, 180_000, 3_600_000, 5_400_000, 5_461_000, 345_600_000]) {
+    for (const ms of [1_000, 1_125, 20_000, 90_000, 180_000, 3_600_000, 5_400_000, 5_461_000, 345_600_000]) {
       expect(parseSpan(spanText(ms, unit), unit), `${ms} in ${unit}: ${spanText(ms, unit)}`).toBe(ms);
     }
   }

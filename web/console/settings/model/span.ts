@@ -1,3 +1,4 @@
+import { readNumber, writeNumber } from '../../../kit/number';
 import { locale } from '../../i18n';
 import { count } from '../locales';
 
@@ -28,7 +29,7 @@ const WORDS: Record<string, string> = {
  * given one.
  */
 export function parseSpan(text: string, unit: Unit): number | null {
-  const t = text.trim().toLowerCase().replace(',', '.');
+  const t = text.trim().toLowerCase();
   const colons = /^(\d{1,4}):([0-5]\d)(?::([0-5]\d))?$/.exec(t);
   if (colons) {
     const [, a, b, c] = colons;
@@ -37,10 +38,11 @@ export function parseSpan(text: string, unit: Unit): number | null {
       return unit === 'h' ? Number(a) * MS.h! + Number(b) * MS.min! : Number(a) * MS.min! + Number(b) * MS.s!;
     return Number(a) * MS.h! + Number(b) * MS.min! + Number(c) * MS.s!;
   }
-  const words = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/.exec(t);
-  if (!words) return null;
-  const named = words[2] === '' ? unit : WORDS[words[2]!];
-  return named === undefined ? null : Math.round(Number(words[1]) * MS[named]!);
+  const word = /[a-z]*$/.exec(t)![0];
+  const named = word === '' ? unit : WORDS[word];
+  const { digits } = readNumber(t.slice(0, t.length - word.length), locale());
+  if (named === undefined || digits === undefined || digits.startsWith('-')) return null;
+  return Math.round(Number(digits) * MS[named]!);
 }
 
 /**
@@ -50,8 +52,8 @@ export function parseSpan(text: string, unit: Unit): number | null {
 export function spanText(ms: number, unit: Unit): string {
   const whole = (of: string): boolean => Number.isInteger(ms / MS[of]!);
   if (ms > MS.d! && whole('d')) return `${ms / MS.d!} ${locale() === 'en' ? 'days' : 'd'}`;
-  if (unit === 's' || whole(unit)) return String(ms / MS[unit]!);
-  return whole('min') ? `${ms / MS.min!} min` : `${ms / MS.s!} s`;
+  if (unit === 's' || whole(unit)) return writeNumber(ms / MS[unit]!, locale());
+  return whole('min') ? `${ms / MS.min!} min` : `${writeNumber(ms / MS.s!, locale())} s`;
 }
 
 /**
