@@ -16,6 +16,9 @@ test('ci: a note mentions a colleague, who finds it and answers', async () => {
   const { page, centre, anna, customers, box } = one;
   const { Ines } = centre.agents;
   await page.getByRole('tab', { name: 'Note' }).click();
+  await box.fill('@Nobody and @Jonas, can you check this');
+  await page.getByRole('status').getByText('Not a mention: @Nobody.').waitFor();
+  await box.fill('');
   await box.pressSequentially('Is this right, @ine');
   await page.getByRole('option', { name: 'Ines' }).waitFor();
   await accessible(one, 'the list of colleagues');

@@ -1,11 +1,12 @@
 import type { Named, Row } from '@parley/client';
+import { useState } from 'react';
 import { t } from '../i18n';
 import { useLiveState } from '../session/context';
 import { useAgents } from '../session/useAgents';
 import { useTeams } from '../session/useTeams';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
-import { mentioned } from './mentions';
+import { mentioned, unknownMentions } from './mentions';
 
 interface Props {
   row: Row;
@@ -35,11 +36,34 @@ export function NewReaders({ row, agents, invited }: Props) {
   );
 }
 
+/** Returns agents and teams among which are all that a note can mean. */
+function useMentionable(note: string) {
+  const found = useAgents(note.includes('@') ? { mentioned_in: note.slice(note.indexOf('@')) } : null);
+  return { ...found, teams: useTeams() };
+}
+
+/** Names the words of a note that begin with an "@" and mention nobody. */
+export function UnknownMentions({ note }: { note: string }) {
+  const { agents, teams, loaded } = useMentionable(note);
+  // In a large centre each key starts a new request, during which the last result stays.
+  const [names, setNames] = useState('');
+  const now = loaded ? unknownMentions(note, [...agents, ...teams]).join(', ') : names;
+  if (now !== names) setNames(now);
+  if (names === '') return null;
+  return (
+    <div className="meta row t-warn" role="status" style={{ gap: 6, margin: '8px 12px 0' }}>
+      <Icon name="warn" className="sm" />
+      <span>{rich(t('mentionsNobody'), { names: <bdi>{names}</bdi> })}</span>
+    </div>
+  );
+}
+
 /** NewReaders for the agents whom a note mentions, also through their teams. */
 export function MentionedReaders({ row, note }: { row: Row; note: string }) {
-  const { agents } = useAgents(note.includes('@') ? { mentioned_in: note.slice(note.indexOf('@')) } : null);
-  const teams = mentioned(note, useTeams());
-  const ids = new Set([...mentioned(note, agents).map((a) => a.id), ...teams.flatMap((team) => team.members)]);
+  const { agents, teams: allTeams } = useMentionable(note);
+  const named = mentioned<Named>(note, [...agents, ...allTeams]);
+  const teams = allTeams.filter((team) => named.includes(team));
+  const ids = new Set([...named.map((a) => a.id), ...teams.flatMap((team) => team.members)]);
   return (
     <>
       {teams.map(({ id }) => (

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { row } from '../../client/fake';
-import { agentsFor, atWord, toldOf, withIds, withNames } from './mentions';
+import { agentsFor, atWord, toldOf, unknownMentions, withIds, withNames } from './mentions';
 
 const agents = [
   { id: 'agt_1', name: 'Jonas' },
@@ -28,6 +28,19 @@ test('notes are sent with ids and shown with names', () => {
   expect(sent).toBe('@agt_2, @agt_1: ask @agt_3, not @Jonasson');
   expect(withNames(sent, agents)).toBe(text);
   expect(withNames(sent, [{ id: 'agt_2', name: 'Jonas Weber' }])).toContain('@Jonas Weber');
+});
+
+test.each([
+  ['@Jonas can you check this', '@agt_1 can you check this', []],
+  ['Ask (@elodie), or @jonas berger.', 'Ask (@agt_2), or @agt_1.', []],
+  ['@Anna, @Anna Weber and @Anna-Lena', '@Anna, @agt_4 and @agt_5', ['@Anna']],
+  ['@Berger, @Jon, @Support and @Support DE', '@Berger, @Jon, @Support and @tem_1', ['@Berger', '@Jon', '@Support']],
+  ['info@jonas.example and info@jonas @ 5, @10 or @agt_1', 'info@jonas.example and info@jonas @ 5, @10 or @agt_1', []],
+  ['请@Jonas Berger', '请@agt_1', []],
+])('a first name mentions only somebody who shares it with nobody: %s', (text, sent, unknown) => {
+  const names = ['Jonas Berger', 'Élodie Desrosiers', 'Anna Nowak', 'Anna Weber', 'Anna-Lena Roth'];
+  const all = [...names.map((name, i) => ({ id: `agt_${i + 1}`, name })), { id: 'tem_1', name: 'Support DE' }];
+  expect([withIds(text, all), unknownMentions(text, all)]).toEqual([sent, unknown]);
 });
 
 test('a ticket that a colleague has created for the agent is not a mention; a later note in it is', () => {

@@ -40,18 +40,52 @@ export function agentsFor<A extends Named>(agents: readonly A[], word: string): 
   return agents.filter(({ name }) => ` ${fold(name)}`.includes(` ${wanted}`));
 }
 
+/** The first word of a name. A point within a word belongs to it, so that "@shop.example" names nobody. */
+const FIRST_WORD = /^[\p{L}\p{M}\d_-]+(?:['’.][\p{L}\p{M}\d_-]+)*/u;
+const firstWord = (text: string) => FIRST_WORD.exec(text)?.[0] ?? '';
+const beginsWith = (text: string, name: string) =>
+  text.startsWith(name) && !/^[\p{L}\d]/u.test(text.slice(name.length));
+
+/** An "@" of a note. `name` is the text after it that names somebody, or its first word if `who` is undefined. */
+interface AtName<A> {
+  index: number;
+  name: string;
+  who: A | undefined;
+}
+
+/**
+ * Finds whom each "@" names: the agent or team with the longest whole name. At the beginning of a word, case and
+ * accents do not count, and a first name is enough if only one agent has it. An "@" within a word, as in an e-mail
+ * address, is left out unless a whole name follows.
+ */
+function atNames<A extends Named>(text: string, agents: readonly A[]): AtName<A>[] {
+  if (!text.includes('@')) return [];
+  const longestFirst = agents.filter((a) => a.name !== '').toSorted((a, b) => b.name.length - a.name.length);
+  const found: AtName<A>[] = [];
+  let end = 0;
+  for (const { index } of text.matchAll(/@/g)) {
+    if (index < end) continue; // a name may contain an "@"
+    const rest = text.slice(index + 1);
+    const word = /^$|[\s(]/.test(text.charAt(index - 1)) ? firstWord(rest) : '';
+    const folded = fold(word);
+    const namesakes = word === '' ? [] : longestFirst.filter((a) => fold(firstWord(a.name)) === folded);
+    const whole =
+      longestFirst.find((a) => beginsWith(rest, a.name)) ??
+      namesakes.find(({ name }) => beginsWith(fold(rest.slice(0, name.length + 1)), fold(name)));
+    const people = namesakes.filter((a) => !a.id.startsWith('tem_'));
+    const name = whole ? rest.slice(0, whole.name.length) : word;
+    if (name !== '') found.push({ index, name, who: whole ?? (people.length === 1 ? people[0] : undefined) });
+    end = index + 1 + name.length;
+  }
+  return found;
+}
+
 /** Notes are sent with the ids of the mentioned agents, so that a mention stays right when a name changes. */
 export function withIds(text: string, agents: readonly Named[]): string {
-  const longestFirst = agents.filter((a) => a.name !== '').toSorted((a, b) => b.name.length - a.name.length);
-  return text.includes('@')
-    ? longestFirst.reduce(
-        (all, { id, name }) =>
-          all
-            .split(`@${name}`)
-            .reduce((before, after) => before + (/^[\p{L}\d]/u.test(after) ? `@${name}` : `@${id}`) + after),
-        text,
-      )
-    : text;
+  return atNames(text, agents).reduceRight(
+    (all, { index, name, who }) => (who ? all.slice(0, index + 1) + who.id + all.slice(index + 1 + name.length) : all),
+    text,
+  );
 }
 
 /** The same text with the names that the agents have. */
@@ -61,7 +95,11 @@ export function withNames(text: string, mentions: readonly Named[] = []): string
 
 /** The agents whom a note mentions by name. */
 export function mentioned<A extends Named>(text: string, agents: readonly A[]): A[] {
-  const named = agents.filter((a) => text.includes(`@${a.name}`));
-  const sent = withIds(text, named);
-  return named.filter((a) => sent.includes(`@${a.id}`));
+  return [...new Set(atNames(text, agents).flatMap(({ who }) => who ?? []))];
+}
+
+/** The words of a note that look like mentions, but name nobody or several agents. Times and ids are none. */
+export function unknownMentions(text: string, agents: readonly Named[]): string[] {
+  const unknown = atNames(text, agents).filter(({ name, who }) => !who && /^(?!agt_|tem_)\p{L}/u.test(name));
+  return [...new Set(unknown.map(({ name }) => `@${name}`))];
 }
