@@ -18,6 +18,8 @@ const MAX_TAG = 35;
 const query = new URLSearchParams(location.search);
 const key = query.get('key') ?? '';
 const host = new Host(window, parent === window || query.has('full'), query.get('lang')?.slice(0, MAX_TAG));
+// E-mails lead back to the hosted page if the chat began there. The window of popout() has the visitor of a site.
+if (parent === window && !query.has('popout')) host.mode.page = `${baseURL()}/chat/${key}`;
 
 /** How long to wait before trying again to load a language. */
 const AGAIN_MS = 5_000;

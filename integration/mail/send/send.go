@@ -8,9 +8,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
-	"net/url"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -358,23 +356,6 @@ func (s *Sender) base(c *centre.Config, inbox id.ID, v *conv.View) *text.Mail {
 		Zone: s.Zone(c.Settings.GetZone()), Link: s.link(i, v), Answers: box.GetImap() != nil || box.GetPush() != nil, Colour: i.GetBrand(), Logo: i.GetLogo(),
 		From: box.GetSmtp().GetFrom(), Sender: box.GetSmtp().GetName(), Queue: c.Queue(id.FromBytes(v.Queue)).GetName(),
 	}
-}
-
-// link returns the page on which the customer can continue. It contains no key, because e-mails are forwarded, and an address that somebody has
-// typed proves nothing: in the browser in which the conversation was held, it continues; everywhere else a new one begins.
-// The page on which it was held comes from the customer, so it is used only if the inbox lists its site.
-func (s *Sender) link(i *centre.Inbox, v *conv.View) string {
-	if i.GetMailPage() != "" {
-		return i.MailPage
-	}
-	if u, err := url.Parse(v.Page); err == nil && i.Lists(centre.Origin(v.Page)) {
-		u.RawQuery, u.Fragment, u.User = "", "", nil // may contain what is nobody's business
-		return u.String()
-	}
-	if s.ChatURL == "" {
-		return ""
-	}
-	return strings.TrimSuffix(s.ChatURL, "/") + "/chat/" + id.Format(id.Inbox, id.FromBytes(i.GetId()))
 }
 
 // events reads the public events after one number up to another.
