@@ -4,6 +4,7 @@ import { blank } from '../kit/blank';
 import { clip, smile, up, x } from '../kit/conversationIcons';
 import { oct, refresh } from '../kit/icons';
 import { bytes } from './amounts';
+import { conversationText } from './conversationTexts';
 import { useEffectEvent } from './hooks';
 import { autoDir, number, t } from './i18n';
 import { FileName } from './filename';
@@ -112,7 +113,7 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
       }}
     >
       {files.uploads.length > 0 && (
-        <ul class="ups" aria-label={t('filesToSend')}>
+        <ul class="ups" aria-label={conversationText('filesToSend')}>
           {files.uploads.map((u) => (
             <Chip key={u.id} upload={u} retry={() => files.retry(u)} remove={() => files.remove(u)} />
           ))}
@@ -120,7 +121,7 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
       )}
       {length >= session.limits.text * NEARLY && (
         <p class={tooLong ? 'err' : 'meta'} role={tooLong ? 'alert' : undefined}>
-          {t('ofCharacters', { n: number(length), most: number(session.limits.text) })}
+          {conversationText('ofCharacters', { n: number(length), most: number(session.limits.text) })}
         </p>
       )}
       <div class="wc">
@@ -187,11 +188,11 @@ function Chip({ upload, retry, remove }: { upload: Upload; retry: () => void; re
       </span>
       {state === 'going' && <progress value={progress} aria-label={name} />}
       {state === 'failed' && !final && (
-        <button type="button" class="ib" aria-label={t('tryFile', { name })} onClick={retry}>
+        <button type="button" class="ib" aria-label={conversationText('tryFile', { name })} onClick={retry}>
           <Icon of={refresh} small />
         </button>
       )}
-      <button type="button" class="ib" aria-label={t('removeFile', { name })} onClick={remove}>
+      <button type="button" class="ib" aria-label={conversationText('removeFile', { name })} onClick={remove}>
         <Icon of={x} small />
       </button>
     </li>

@@ -138,7 +138,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
           <Menu>
             {conv && !over && (
               <button type="button" role="menuitem" onClick={() => setEnding('asked')}>
-                {t('endChat')}
+                {conversationText('endChat')}
               </button>
             )}
             {conv && (
@@ -153,7 +153,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
             )}
             {mail && (
               <button type="button" role="menuitem" onClick={mail}>
-                {t('mailChat')}
+                {conversationText('mailChat')}
               </button>
             )}
             <button
@@ -165,16 +165,16 @@ export function ConversationView({ session, back }: { session: Session; back?: (
                 setSound(!sound);
               }}
             >
-              {sound ? t('soundOff') : t('soundOn')}
+              {sound ? conversationText('soundOff') : conversationText('soundOn')}
             </button>
             {asks && (
               <button type="button" role="menuitem" onClick={() => setReading(true)}>
-                {t('readAgain')}
+                {conversationText('readAgain')}
               </button>
             )}
             {ratable && reading && (
               <button type="button" role="menuitem" onClick={() => setReading(false)}>
-                {conv.score ? t('changeRating') : t('rateChat')}
+                {conv.score ? conversationText('changeRating') : conversationText('rateChat')}
               </button>
             )}
             {conv && !asks && session.mayBegin && (
@@ -192,21 +192,21 @@ export function ConversationView({ session, back }: { session: Session; back?: (
         </div>
       )}
       {ending && (
-        <div class="strip ask" role="alertdialog" aria-label={t('endThis')}>
+        <div class="strip ask" role="alertdialog" aria-label={conversationText('endThis')}>
           <span>
             {ending === 'failed'
-              ? t('notEnded')
+              ? conversationText('notEnded')
               : session.ticket
                 ? conversationText('endTicket')
                 : session.place?.shown
                   ? conversationText('endWaiting')
-                  : t('endThis')}
+                  : conversationText('endThis')}
           </span>
           <button type="button" disabled={ending === 'going'} onClick={() => void end()}>
             {t('end')}
           </button>
           <button ref={stay} type="button" onClick={() => setEnding('')}>
-            {t('keepIt')}
+            {conversationText('keepIt')}
           </button>
         </div>
       )}
@@ -233,7 +233,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
             {ratable && !conv.score && (
               <div class="foot" style={calm}>
                 <button type="button" class="btn" onClick={() => setReading(false)}>
-                  {t('rateChat')}
+                  {conversationText('rateChat')}
                 </button>
               </div>
             )}
@@ -242,7 +242,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
             ) : (
               <Composer
                 session={session}
-                hint={over && !merge ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
+                hint={over && !merge ? t('writeAgain') : waiting ? conversationText('addSomething') : t('writeMessage')}
               />
             )}
           </>

@@ -117,7 +117,7 @@ export function lines({
           key: key ?? `seq ${event.seq}`,
           mine,
           from,
-          text: deleted ? t('messageDeleted') : text,
+          text: deleted ? conversationText('messageDeleted') : text,
           files: files ?? [],
           article: deleted ? undefined : article,
           offer: choices && !deleted ? { seq: event.seq, choices } : undefined,

@@ -227,7 +227,7 @@ function Bubble({ line, session, offers }: { line: Line; session: Session; offer
         </div>
       )}
       {card && <ArticleLink session={session} card={card} />}
-      {text.includes(BLOCK) && <div class="ft">{t('masked')}</div>}
+      {text.includes(BLOCK) && <div class="ft">{conversationText('masked')}</div>}
       {files.map((file) => (
         <Attachment key={file.hash} session={session} file={file} />
       ))}

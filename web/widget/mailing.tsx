@@ -54,7 +54,7 @@ export function Mailing({ session, close }: { session: Session; close: () => voi
       <Icon of={state === 'failed' ? oct : state === 'sent' ? check : clock} />
       <span role="status">
         {state === 'failed'
-          ? `${t('mailFailed')} ${reason}`
+          ? `${conversationText('mailFailed')} ${reason}`
           : t(state === 'sent' ? 'mailSent' : state === 'asked' ? 'mailAsked' : 'mailGoing')}{' '}
         {state !== 'failed' && <bdi>{email}</bdi>}
       </span>

@@ -2,6 +2,7 @@ import { type FileRef, Refusal, upload } from '@parley/client';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { stillThere } from '../kit/files';
 import { bytes } from './amounts';
+import { conversationText } from './conversationTexts';
 import { useEffectEvent } from './hooks';
 import { errorText, t } from './i18n';
 import type { Session } from './session';
@@ -33,7 +34,9 @@ function restored(kept: string): Upload[] {
     id: -n,
     progress: 1,
     abort: new AbortController(),
-    ...(stillThere(u.at) ? { state: 'done' } : { state: 'failed', fault: t('attachAgain'), final: true }),
+    ...(stillThere(u.at)
+      ? { state: 'done' }
+      : { state: 'failed', fault: conversationText('attachAgain'), final: true }),
   }));
 }
 
@@ -143,8 +146,9 @@ export function useUploads(session: Session) {
   /** Returns why a file cannot be part of this message; undefined if it can. */
   function refusal(one: Upload): Partial<Upload> | undefined {
     const { files, file_bytes } = session.limits;
-    if (one.size > file_bytes) return { fault: t('largerThan', { size: bytes(file_bytes) }), final: true };
-    if (one.size === 0) return { fault: t('emptyFile'), final: true };
+    if (one.size > file_bytes)
+      return { fault: conversationText('largerThan', { size: bytes(file_bytes) }), final: true };
+    if (one.size === 0) return { fault: conversationText('emptyFile'), final: true };
     const others = latest.current.filter((u) => u.id !== one.id && u.state !== 'failed').length;
     return others >= files ? { fault: errorText('too_many_attachments') } : undefined;
   }

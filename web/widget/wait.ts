@@ -33,7 +33,7 @@ export function waitWords(place: Place | null, agent?: string, remembered = true
   const until = place?.returnUntil;
   if (until && agent)
     return {
-      title: t('agentAway', { name: agent }),
+      title: conversationText('agentAway', { name: agent }),
       more: conversationText('colleagueSoon', { name: agent, time: when(until, until) }),
     };
   if (place?.closed || place?.say) {
@@ -48,7 +48,7 @@ export function waitWords(place: Place | null, agent?: string, remembered = true
 
 /** Returns what has become of a ticket. n is its number, once it has one; answer is the result of answerWords. */
 function ticketWords(n: number | undefined, answer: string, now: TopicAvailability): { title: string; more: string } {
-  return { title: n ? t('ticketKept', { n }) : t('sending'), more: `${answer} ${opening(now)}`.trim() };
+  return { title: n ? conversationText('ticketKept', { n }) : t('sending'), more: `${answer} ${opening(now)}`.trim() };
 }
 
 /** Returns the name of the agent who had the conversation last, according to the events that are loaded. */

@@ -59,7 +59,7 @@ export function Waiting({
   const done = Math.max(0, CELLS - position);
   const range = place?.late ? t('late') : estimate(place?.wait);
   return (
-    <section class="queue" aria-label={t('yourPlace')}>
+    <section class="queue" aria-label={conversationText('yourPlace')}>
       <div class="pos">
         {position > 0 ? (
           <>
