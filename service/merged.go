@@ -61,7 +61,7 @@ func (e *Env) SourceWithFile(
 		return true
 	})
 	if err == nil {
-		references, err = backend.FillReferences(ctx, e.Backend, references, e.AccessOf(who))
+		references, err = backend.FillReferences(ctx, e.Backend, id.FromBytes(v.Id), references, e.AccessOf(who))
 	}
 	if err != nil {
 		return nil, Fault(err)

@@ -140,6 +140,9 @@ func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.
 	if err != nil {
 		return entity.Outcome{}, err
 	}
+	if own && email == s.email {
+		return s.confirm("", email, env), nil
+	}
 	name, email = s.news(name, email)
 	if name == "" && email == "" {
 		return entity.Outcome{}, nil

@@ -16,6 +16,7 @@ import (
 // filled is the content of the form with which a conversation starts (F6).
 type filled struct {
 	name, email       string
+	byCustomer        bool // the customer has typed name and address, and neither an agent nor the site
 	ofContact, ofConv []*centre.Value
 	labelled          []*centre.Value // the answers with their labels; those of built-in fields only if the inbox has relabelled them
 	missing, invalid  []string        // keys of the fields
@@ -24,7 +25,7 @@ type filled struct {
 
 // fill checks the form. follows is set for a conversation that continues a closed one: its customer is not shown the form.
 func (s *State) fill(c *ctc.Start, inbox *centre.Inbox, follows bool, config *centre.Config) *filled {
-	f := &filled{}
+	f := &filled{byCustomer: c.Created == nil && !s.verified}
 	var err error
 	if f.name, err = cleanName(c.Name); err != nil {
 		f.wrong(centre.FormName, ErrNameInvalid)

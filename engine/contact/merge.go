@@ -79,11 +79,25 @@ func (s *State) accept(c *ctc.Merge, news bool) *ctc.Merge {
 	return out
 }
 
-// separate undoes a merge within 30 days. Errors: ErrMergeOver, entity.ErrForbidden, entity.ErrUnknownEntity.
+// separate undoes a merge: for an agent within 30 days, and at any time with the merge of conversations for which
+// it was made. That request goes to the merged record, which knows where it is now.
+//
+// Errors: ErrMergeOver, entity.ErrForbidden, entity.ErrUnknownEntity.
 func (s *State) separate(c *ctc.Separate, in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	other := id.FromBytes(c.Contact)
 	m := s.mergedFrom(other)
+	byEntity := in.By.Kind == event.Actor_ENTITY
 	switch {
+	case byEntity && other == env.Self.ID && s.into != nil:
+		leave := entity.Send{
+			Target: id.Ref{Kind: id.Contact, ID: id.FromBytes(s.into.Into)}, Subject: env.Self.ID,
+			Body: &ctc.Command{Body: &ctc.Command_Separate{Separate: c}},
+		}
+		return entity.Outcome{Effects: []entity.Send{leave}}, nil
+	case byEntity && in.By.ID == other && m != nil:
+		return s.separated(m, env), nil
+	case byEntity && (other == env.Self.ID || other == in.By.ID):
+		return entity.Outcome{}, nil // the records were separated meanwhile
 	case !byStaff(in, env):
 		return entity.Outcome{}, entity.ErrForbidden
 	case m == nil:

@@ -18,8 +18,8 @@ import (
 
 // A merge copies values between two records. This file removes them after it is undone.
 
-// giveBack tells the conversations that have begun during a merge to give up the name and the
-// address that the card loses by its end.
+// giveBack tells the conversations to give up the name and the address that the card loses by the
+// end of a merge. They have got these if they have begun during the merge, or have become a ticket.
 func (s *State) giveBack(m *ctc.Merged, env *entity.Env) (out []entity.Send) {
 	after := New()
 	if env.ClusterVersion < conversation.OutdatedSince || after.LoadHead(s.Head()) != nil {
@@ -34,7 +34,7 @@ func (s *State) giveBack(m *ctc.Merged, env *entity.Env) (out []entity.Send) {
 		set.Email, set.Taken.Email = after.email, s.email
 	}
 	for _, l := range s.conversations {
-		if l.At >= m.At && set.Taken.Name+set.Taken.Email != "" {
+		if (l.At >= m.At || !l.Ended) && set.Taken.Name+set.Taken.Email != "" {
 			out = append(out, setContact(l, set))
 		}
 	}

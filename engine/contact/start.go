@@ -123,6 +123,9 @@ func (s *State) begin(c *ctc.Start, conversation, after id.ID, f *filled, inbox 
 
 // learn stores the answers that are about the customer, and passes on what is new. The caller stores name and e-mail address, and links the address.
 func (s *State) learn(out *entity.Outcome, f *filled, newName, newEmail string, env *entity.Env) {
+	if f.byCustomer {
+		out.Events = append(out.Events, s.confirm(f.name, f.email, env).Events...)
+	}
 	change, _ := env.Config.Revalue(centre.Subject_CONTACT, s.attributes, &centre.ValueChange{Values: f.ofContact}, false)
 	if change != nil {
 		out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_AttributesSet{AttributesSet: change}}})

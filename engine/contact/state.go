@@ -139,6 +139,9 @@ func (s *State) Evolve(e *event.Event) {
 		}
 	case *ctc.Event_Updated:
 		s.rename(b.Updated.Name, b.Updated.Email)
+		if b.Updated.Confirms {
+			s.applyConfirmed(b.Updated)
+		}
 	case *ctc.Event_Labelled:
 		s.labels = b.Labelled.Apply(s.labels)
 	case *ctc.Event_AttributesSet:

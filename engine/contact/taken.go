@@ -7,6 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
@@ -122,6 +124,31 @@ func (s *State) applyMerged(b *ctc.Merge, e *event.Event) {
 	s.merged[at] = next
 }
 
+// confirm records that the customer has given a name or an address that the record has only from a merged one.
+// Such a value is the customer's own, and stays when the records are separated.
+func (s *State) confirm(name, email string, env *entity.Env) entity.Outcome {
+	isTaken := func(key string) bool {
+		return slices.ContainsFunc(s.merged, func(m *ctc.Merged) bool { return takenOf(m, key) != nil })
+	}
+	confirmed := &ctc.Updated{Confirms: true}
+	if name == s.name && isTaken(nameKey) {
+		confirmed.Name = name
+	}
+	if email == s.email && isTaken(emailKey) {
+		confirmed.Email = email
+	}
+	if confirmed.Name+confirmed.Email == "" || env.ClusterVersion < conversation.ReversibleSince {
+		return entity.Outcome{}
+	}
+	return wrote(&ctc.Event{Body: &ctc.Event_Updated{Updated: confirmed}})
+}
+
+func (s *State) applyConfirmed(b *ctc.Updated) {
+	s.forgetTaken(func(t *ctc.Taken) bool {
+		return t.Value.Key == nameKey && b.Name != "" || t.Value.Key == emailKey && b.Email != ""
+	})
+}
+
 // forgetChanged forgets of the fields that no longer have a value of a merged record that they had one.
 func (s *State) forgetChanged() {
 	current := map[string]bool{}
@@ -130,7 +157,10 @@ func (s *State) forgetChanged() {
 			current[t.Value.Key] = current[t.Value.Key] || proto.Equal(s.value(t.Value.Key), t.Value)
 		}
 	}
-	changed := func(t *ctc.Taken) bool { return !current[t.Value.Key] }
+	s.forgetTaken(func(t *ctc.Taken) bool { return !current[t.Value.Key] })
+}
+
+func (s *State) forgetTaken(changed func(*ctc.Taken) bool) {
 	for i, m := range s.merged {
 		if slices.ContainsFunc(m.Taken, changed) { // readers have the present ones
 			s.merged = slices.Clone(s.merged)

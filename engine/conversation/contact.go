@@ -56,7 +56,8 @@ func (d *draft) setContact(c *conv.SetContact) error {
 }
 
 // giveBack replaces a name or an address that has come from another record, which is separated now.
-// A ticket keeps them, because its e-mails have gone to that address.
+// A ticket does so too, because its replies would otherwise go on reaching another person. Before
+// ReversibleSince it keeps them, because the card cannot tell whether the customer has typed them too.
 //
 // Errors: entity.ErrForbidden.
 func (d *draft) giveBack(c *conv.SetContact) error {
@@ -70,7 +71,8 @@ func (d *draft) giveBack(c *conv.SetContact) error {
 	if d.email != "" && d.email == c.Taken.Email {
 		set.Email, set.ReplacesEmail = c.Email, true
 	}
-	if !d.ticket() && (set.ReplacesName || set.ReplacesEmail) {
+	keeps := d.ticket() && d.env.ClusterVersion < ReversibleSince
+	if !keeps && (set.ReplacesName || set.ReplacesEmail) {
 		d.emitContactSet(set)
 	}
 	return nil

@@ -48,6 +48,7 @@ func (c *core) apply(e *event.Event) {
 	if c.ruleState != nil {
 		c.noteCause(body, e.By)
 	}
+	c.trackMergeChanges(body, e.By)
 	c.applyBody(body, e, at)
 	c.applyWaking(body, at)
 	if c.replyFailed {
@@ -301,6 +302,7 @@ func (c *core) applyMessage(b *conv.Posted, e *event.Event, at int64) {
 	if b.Reply {
 		c.applyReply(e.Pub, at)
 	}
+	c.applyReplyChannel(b, e.Pub, c.byCustomer(e.By))
 	if b.Mailed {
 		c.mail.reply = e.Pub
 	}

@@ -31,7 +31,8 @@ type cause struct {
 func (d *draft) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 	command, _ := d.in.Body.(*conv.Command)
 	inherits := body.GetLabelled() != nil || body.GetAttributesSet() != nil
-	if inherits && command.GetAddSource() != nil && !by.IsRule() { // rules have reacted in the source
+	byMerge := command.GetAddSource() != nil || command.GetRemoveSource() != nil
+	if inherits && byMerge && !by.IsRule() { // rules have reacted in the source
 		return
 	}
 	switch b := body.GetBody().(type) {

@@ -94,6 +94,8 @@ type fields struct {
 	erasedAt           int64
 	targets            *conv.Targets
 	ruleState          *conv.RuleState
+	beforeMerge        *conv.StatusBeforeMerge
+	emailReplies       *conv.MailRange
 	style              centre.Style
 	kind               conv.Kind
 	status             conv.Status
@@ -116,6 +118,7 @@ type fields struct {
 	deletedUnfinished  bool
 	queueByRule        bool
 	reminded           bool
+	wroteByEmail       bool
 }
 
 func (f *fields) toState() *conv.State {
@@ -226,6 +229,9 @@ func (f *fields) toState() *conv.State {
 		ErasedAt:           f.erasedAt,
 		Targets:            f.targets,
 		RuleState:          f.ruleState,
+		BeforeMerge:        f.beforeMerge,
+		WroteByEmail:       f.wroteByEmail,
+		EmailReplies:       f.emailReplies,
 	}
 }
 
@@ -336,6 +342,9 @@ func (f *fields) fromState(m *conv.State) {
 	f.erasedAt = m.ErasedAt
 	f.targets = m.Targets
 	f.ruleState = m.RuleState
+	f.beforeMerge = m.BeforeMerge
+	f.wroteByEmail = m.WroteByEmail
+	f.emailReplies = m.EmailReplies
 }
 
 func (f *fields) toView(earlier *conv.View) *conv.View {

@@ -84,13 +84,14 @@ const ticketMail = 20 * time.Second
 // mailStopped reports whether the customer gets no more replies by e-mail.
 func (c *core) mailStopped() bool { return c.deletedAt != 0 || c.reason == conv.CloseReason_BANNED }
 
-// mailsReplies reports whether replies are waiting to be sent by e-mail: the customer has left and has not read them (F52), or the
-// conversation is a ticket. Only one such e-mail is on its way at a time, so that an unreachable server does not collect them.
+// mailsReplies reports whether replies are waiting to be sent by e-mail: the customer has left and has not read them
+// (F52), they answer an e-mail, or the conversation is a ticket. Only one such e-mail is on its way at a time, so that
+// an unreachable server does not collect them.
 func (d *draft) mailsReplies() bool {
 	i := d.env.Config.Inbox(d.inbox)
 	there := len(d.sessions) > 0 || d.graceUntil != 0
 	return d.env.ClusterVersion >= 3 && !d.mailStopped() && d.email != "" && !d.mail.sending && d.mail.reply > d.repliesAfter() &&
-		(d.ticket() || !there && !i.GetMailUnreadOff()) && d.expectsMail()
+		(d.ticket() || d.owesEmail() || !there && !i.GetMailUnreadOff()) && d.expectsMail()
 }
 
 // repliesAfter returns the public number behind which replies are sent. Those to a ticket are sent even if the customer has read them in the
@@ -99,6 +100,9 @@ func (d *draft) repliesAfter() uint64 {
 	if d.ticket() {
 		return d.mail.sent
 	}
+	if d.owesEmail() {
+		return max(min(d.readTo, d.emailReplies.After), d.mail.sent)
+	}
 	return max(d.readTo, d.mail.sent)
 }
 
@@ -106,10 +110,10 @@ func (d *draft) repliesAfter() uint64 {
 // reason: a reply, a customer who leaves or comes back, an address that becomes known.
 func (d *draft) planMail() {
 	switch wanted := d.mailsReplies(); {
-	case wanted && d.mail.due == 0:
+	case wanted && (d.mail.due == 0 || d.owesEmail() && d.mail.due > d.after(ticketMail)):
 		i := d.env.Config.Inbox(d.inbox)
 		at := max(d.after(i.MailAfter()), min(d.mail.sentAt, d.now())+i.MailEvery().Milliseconds()) // the clock may have been ahead
-		if d.ticket() {
+		if d.ticket() || d.owesEmail() {
 			at = d.after(ticketMail)
 		}
 		d.emit(&conv.Event{Body: &conv.Event_MailPlanned{MailPlanned: &conv.MailPlanned{At: at}}})
@@ -124,7 +128,10 @@ func (d *draft) mailReplies() {
 		d.planMail()
 		return
 	}
-	d.requestMail(&conv.Mail{Kind: conv.MailKind_UNREAD, To: d.email, After: d.repliesAfter(), Upto: d.mail.reply}, d.env.Self.ID)
+	d.requestMail(&conv.Mail{
+		Kind: conv.MailKind_UNREAD, To: d.email, After: d.repliesAfter(), Upto: d.mail.reply,
+		AnswersEmail: d.owesEmail(),
+	}, d.env.Self.ID)
 }
 
 // requestMail records an e-mail and has it sent. E-mails with one subject are sent one after the other.

@@ -85,6 +85,9 @@ func (d *draft) askToLeave(s *conv.MergeSource, contact, reader id.ID) {
 
 // endSources gives back the sources whose work a resolution would end unseen.
 func (d *draft) endSources(by conv.CloseReason) {
+	if by != conv.CloseReason_BY_CUSTOMER { // a customer who ends the chat has it in view
+		d.releaseSources(d.hasUnseenReply)
+	}
 	// As for its own customer, the message of a program is the reply if that program resolves.
 	programReplied := d.in.By.IsProgram() && d.last.by == d.in.By.ID &&
 		(len(d.awaiting) == 0 || d.lastAt >= slices.Max(d.awaiting))
@@ -109,9 +112,13 @@ func (c *core) hasThread() bool { return c.ticket() || c.messaging != nil }
 // releaseStranded runs after each decision, because many things can take a conversation from its
 // agents or its customer.
 func (d *draft) releaseStranded() {
-	if len(d.merged) > 0 && !d.ended() && (d.withBot() || !d.reachesCustomer()) {
-		d.releaseSources(func(s *conv.MergeSource) bool { return s.OwesReply })
+	if len(d.merged) == 0 || d.ended() {
+		return
 	}
+	gone := d.activity == conv.Activity_CUSTOMER_GONE
+	d.releaseSources(func(s *conv.MergeSource) bool {
+		return s.OwesReply && (d.withBot() || !d.mayAnswer(s)) || gone && d.hasUnseenReply(s)
+	})
 }
 
 func (d *draft) releaseSources(hasWork func(*conv.MergeSource) bool) {

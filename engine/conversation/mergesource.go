@@ -45,6 +45,9 @@ func (d *draft) merge(who *centre.Agent, c *conv.Merge) error {
 		return ErrNotOwner.With(&conv.Reply{Agent: assignee.Bytes()})
 	}
 	merging := &conv.Merging{Into: c.Into, By: d.in.By.ID.Bytes(), Attempt: d.seq + 1}
+	if d.env.ClusterVersion >= ReversibleSince {
+		merging.MergedContact = c.MergedContact
+	}
 	d.emit(&conv.Event{Body: &conv.Event_Merging{Merging: merging}})
 	add := &conv.Command_AddSource{AddSource: &conv.AddSource{
 		Source: d.asSource(), Audience: d.audience(),
@@ -66,10 +69,15 @@ func (d *draft) asSource() *conv.MergeSource {
 		return s
 	}
 	if d.env.ClusterVersion >= ReferencesSince {
-		s.OwesReply = d.hasThread() && !d.internal() && d.unansweredSince != 0
+		s.OwesReply = (d.hasThread() || d.wroteByEmail) && !d.internal() && d.unansweredSince != 0
+		if s.OwesReply {
+			s.ReplyChannel = d.replyChannel()
+		}
 		for _, own := range d.merged {
-			s.OwesReply, s.OnlyShown = s.OwesReply || own.OwesReply, s.OnlyShown || own.OnlyShown
-			s.SideAnswered = s.SideAnswered || own.SideAnswered
+			if own.OwesReply || d.hasUnseenReply(own) {
+				s.OwesReply, s.ReplyChannel = true, stricterChannel(s.ReplyChannel, own.ReplyChannel)
+			}
+			s.OnlyShown, s.SideAnswered = s.OnlyShown || own.OnlyShown, s.SideAnswered || own.SideAnswered
 		}
 	}
 	s.UnansweredSince, s.Unresolved = d.unansweredSince, d.merging.GetResolved() == nil
@@ -197,6 +205,7 @@ func (d *draft) unmergeVerdict(a *entity.Answered, asked *conv.MergeSource) {
 		action := d.auditActionOfMerge(d.lastAgent)
 		d.noteAuditAction(by, id.ID{}, &agt.AuditAction{Body: &agt.AuditAction_Unmerged{Unmerged: action}})
 		d.actor = d.env.Config.Author(by)
+		d.separateContacts(d.merging.MergedContact)
 	}
 	var target conv.Reply
 	_ = target.UnmarshalVT(a.Reply) // without it, only the messages that are stored here count
@@ -311,7 +320,7 @@ func (c *core) applyMerged(b *conv.Merged) {
 	c.mergedInto, c.mergedIntoNumber = idOf(b.Into), b.IntoNumber
 	c.merging = &conv.Merging{
 		Into: b.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
-		Apart: b.Apart,
+		Apart: b.Apart, MergedContact: c.merging.GetMergedContact(),
 	}
 	if c.status == conv.Status_RESOLVED {
 		c.merging.Resolved = &conv.Resolved{By: c.reason, Survey: c.survey}
@@ -323,7 +332,11 @@ func (c *core) applyMerged(b *conv.Merged) {
 
 func (c *core) applyUnmerged(b *conv.Merged) {
 	if b.Source != nil {
+		c.withdrawReferences(c.source(idOf(b.Conversation)).GetChanges().GetAwaiting())
 		c.dropSource(idOf(b.Conversation))
+		if len(c.merged) == 0 {
+			c.beforeMerge = nil
+		}
 		return
 	}
 	c.mergedInto, c.mergedIntoNumber, c.merging = id.ID{}, 0, nil

@@ -73,18 +73,20 @@ func (d *draft) addSource(c *conv.AddSource) error {
 		return ErrMuted
 	case len(d.merged) >= MaxSources:
 		return ErrTooManyMerged
-	case c.Source.OwesReply && !d.reachesCustomer():
+	case c.Source.OwesReply && !d.mayAnswer(c.Source):
 		return ErrUnreachable
 	}
 	by, agent := idOf(c.Source.By), d.presentOrLastAgent()
 	d.actor = d.env.Config.Author(by)
 	d.wakeFor(c.Source)
+	labels := d.labelsToInherit(c.Labels)
+	values := d.attributesToInherit(c.Attributes, idOf(c.Audience.GetContact()) == d.contact)
 	taken := d.withOwnValues(c.Source)
+	taken.Changes = d.changesBy(c, labels.Add, values.Values)
 	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: d.mergeOf(taken)}})
 	d.notifyAgent(agent, by, ReasonMerged)
 	d.takeOverFrom(taken)
-	d.inheritLabels(c.Labels)
-	d.inheritAttributes(c.Attributes, idOf(c.Audience.GetContact()) == d.contact)
+	d.emitProperties(labels, values)
 	d.out.Reply = &conv.Reply{Number: d.number, ByEmail: d.ticket(), Shared: d.shares(c.Audience)}
 	return nil
 }
@@ -105,7 +107,7 @@ func (d *draft) wakeFor(s *conv.MergeSource) {
 	case d.withBot(): // a bot cannot read the source
 		d.handOver(conv.Handover_HANDOVER_AGENT, id.ID{})
 	case d.status == conv.Status_RESOLVED || d.parked() && waits:
-		d.comeBack(&conv.Reopened{ForMerge: true})
+		d.reopenForSource(false)
 	case d.lost && waits:
 		d.giveUpOwner()
 		d.seekReturn()
@@ -157,7 +159,7 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	d.actor = event.System
 	d.wakeFor(c)
 	taken := d.withOwnValues(c)
-	taken.Deleted = false
+	taken.Deleted, taken.Changes = false, known.Changes
 	// A source has no work left only after its deletion, which takes what references show with it.
 	if isUnfinished(c) || !known.OnlyShown {
 		taken.RelayedSince = known.RelayedSince
@@ -165,6 +167,7 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	}
 	if isUnfinished(c) {
 		taken.OwesReply, taken.OnlyShown = c.OwesReply || known.OwesReply, c.OnlyShown || known.OnlyShown
+		taken.ReplyChannel, taken.ChatReply = stricterChannel(c.ReplyChannel, known.ReplyChannel), known.ChatReply
 	}
 	d.emit(&conv.Event{Body: &conv.Event_SourceUpdated{SourceUpdated: taken}})
 	d.changePriority(d.priorityWithout(known))
@@ -199,10 +202,13 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 	default:
 		d.actor = d.env.Config.Author(idOf(c.By))
 	}
+	before := d.beforeMerge
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(known)}})
 	if d.status != conv.Status_CLOSED || d.isMerged() {
 		d.changePriority(d.priorityWithout(known))
 	}
+	d.removeInherited(known.Changes)
+	d.restoreStatus(before)
 	left := &conv.MergeSource{RelayedSince: known.RelayedSince, SideAnswered: known.SideAnswered}
 	d.out.Reply = &conv.Reply{Left: left}
 	return nil

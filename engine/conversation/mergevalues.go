@@ -154,9 +154,12 @@ func (c *core) settleSources(resolved bool) {
 		}
 		c.changeSource(s, func(s *conv.MergeSource) {
 			s.UnansweredSince, s.OwnUnansweredSince, s.RelayedSince, s.Reply = 0, 0, 0, nil
+			if s.Changes != nil {
+				s.Changes.Awaiting = nil
+			}
 			if resolved {
 				s.Unresolved, s.SideAnswered, s.Resolution = false, false, nil
-				s.OwesReply, s.OnlyShown = false, false
+				s.OwesReply, s.OnlyShown, s.ChatReply = false, false, 0
 			}
 		})
 	}
@@ -166,9 +169,15 @@ func (c *core) settleSources(resolved bool) {
 // is owed: neither the message of a bot or a program nor a status does.
 func (c *core) applyReplyToSources() {
 	for _, s := range c.merged {
-		if s.OwesReply {
-			c.changeSource(s, func(s *conv.MergeSource) { s.OwesReply, s.OnlyShown = false, false })
+		if !s.OwesReply {
+			continue
 		}
+		c.changeSource(s, func(s *conv.MergeSource) {
+			s.OwesReply, s.OnlyShown = false, false
+			if c.isChat() && expectsReplyOutside(s) {
+				s.ChatReply = c.pub
+			}
+		})
 	}
 }
 

@@ -21,7 +21,7 @@ import (
 const OutdatedSince = 7
 
 // OutdatedIn returns those of a card's outdated values that a conversation gives up. A ticket keeps
-// its name and address, because its e-mails have gone there.
+// the name and the address that it still has, because its e-mails go there.
 func OutdatedIn(v *conv.View, old *conv.EraseOutdated) *conv.EraseOutdated {
 	old = event.Clone(old)
 	if v.Kind == conv.Kind_KIND_TICKET {

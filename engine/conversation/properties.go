@@ -57,8 +57,8 @@ func (d *draft) setAttributes(c *centre.ValueChange) error {
 	return nil
 }
 
-// inheritLabels adds the labels of a merged conversation, as far as they can be added.
-func (d *draft) inheritLabels(labels [][]byte) {
+// labelsToInherit returns those labels of a merged conversation that can be added.
+func (d *draft) labelsToInherit(labels [][]byte) *centre.LabelChange {
 	change := &centre.LabelChange{}
 	for _, label := range labels {
 		with := &centre.LabelChange{Add: append(slices.Clip(change.Add), label)}
@@ -66,14 +66,12 @@ func (d *draft) inheritLabels(labels [][]byte) {
 			change = effective
 		}
 	}
-	if len(change.Add) > 0 {
-		d.emit(&conv.Event{Body: &conv.Event_Labelled{Labelled: change}})
-	}
+	return change
 }
 
-// inheritAttributes sets those attributes of a merged conversation that this one lacks. Another
+// attributesToInherit returns those attributes of a merged conversation that this one lacks. Another
 // contact may turn out to be another person, so only its choices and checkboxes are copied.
-func (d *draft) inheritAttributes(values []*centre.Value, sameContact bool) {
+func (d *draft) attributesToInherit(values []*centre.Value, sameContact bool) *centre.ValueChange {
 	config, change := d.env.Config, &centre.ValueChange{}
 	for _, v := range values {
 		kind := config.Attribute(v.Key).GetType()
@@ -86,8 +84,16 @@ func (d *draft) inheritAttributes(values []*centre.Value, sameContact bool) {
 			change = effective
 		}
 	}
-	if len(change.Values) > 0 {
-		d.emit(&conv.Event{Body: &conv.Event_AttributesSet{AttributesSet: change}})
+	return change
+}
+
+// emitProperties records the changes that are not empty.
+func (d *draft) emitProperties(labels *centre.LabelChange, values *centre.ValueChange) {
+	if len(labels.Add)+len(labels.Remove) > 0 {
+		d.emit(&conv.Event{Body: &conv.Event_Labelled{Labelled: labels}})
+	}
+	if len(values.Values) > 0 {
+		d.emit(&conv.Event{Body: &conv.Event_AttributesSet{AttributesSet: values}})
 	}
 }
 

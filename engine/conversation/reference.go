@@ -26,6 +26,9 @@ func (d *draft) showInTarget(p *conv.Posted, post *conv.Post) {
 			Kept: true, Seq: d.seq, At: d.now(), Side: p.Side != nil,
 		},
 	}
+	if p.Awaits {
+		reference.MergedFrom.ReplyChannel = d.replyChannel()
+	}
 	show := &conv.Show{Reference: reference, CopiedTo: p.CopyOf.GetConversation()}
 	if len(post.RefersInto) > 0 && len(post.Additions) > 0 {
 		show.Quotation, show.QuotedIn = post.Additions[0], post.RefersInto
@@ -49,7 +52,7 @@ func (d *draft) show(c *conv.Show) {
 		p.Additions = []*conv.Addition{c.Quotation}
 	}
 	ends := d.status == conv.Status_CLOSED && !d.relays()
-	unreachable := p.Awaits && !d.isMerged() && !d.reachesCustomer()
+	unreachable := p.Awaits && !d.isMerged() && !d.delivers(p.MergedFrom.ReplyChannel)
 	switch {
 	case source == nil: // the merge is undone, and the source knows of its message
 	case p.Notice && ends:
@@ -94,7 +97,7 @@ func (d *draft) serveReference(p *conv.Posted) {
 		d.notifyAgent(d.lastAgent, id.ID{}, ReasonSideReply)
 		d.returnToWork(&conv.Reopened{SideReply: true})
 	case d.status == conv.Status_RESOLVED || d.parked():
-		d.comeBack(&conv.Reopened{ByCustomer: true, ForMerge: true})
+		d.reopenForSource(true)
 	case d.lost:
 		d.giveUpOwner()
 		d.seekReturn()
@@ -149,7 +152,12 @@ func (c *core) applyReference(p *conv.Posted, at int64) {
 		return
 	}
 	if s := c.source(sender); s != nil {
-		c.changeSource(s, func(s *conv.MergeSource) { s.OnlyShown = true })
+		c.changeSource(s, func(s *conv.MergeSource) {
+			s.OnlyShown, s.ReplyChannel = true, stricterChannel(s.ReplyChannel, from.ReplyChannel)
+			if s.Changes != nil && len(s.Changes.Awaiting) < maxAwaiting {
+				s.Changes.Awaiting = append(s.Changes.Awaiting, at)
+			}
+		})
 	}
 	activity := c.activity // the customer is not here
 	c.applyIncoming(p, at)

@@ -91,7 +91,8 @@ func (d *draft) takesCopy(c *conv.Relay) bool {
 		return false
 	}
 	forBot := d.withBot() || d.endedWithBot() // it answers no e-mails
-	return channel.Of(c.Message.Via).Live || d.reachesCustomer() && !forBot
+	mailable := d.canMail() || !d.sendsMail() || d.env.ClusterVersion < ReplyChannelSince
+	return channel.Of(c.Message.Via).Live || d.reachesCustomer() && mailable && !forBot
 }
 
 // relayedAfterEnd begins a follow-up for the customer who has sent the message.

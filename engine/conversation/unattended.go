@@ -18,6 +18,7 @@ import (
 func (d *draft) fromCustomer(p *conv.Post) *conv.Event {
 	e := posted(p)
 	d.addOrigin(e.GetPosted(), p)
+	e.GetPosted().WantsEmail = d.isEmailToChat(p)
 	if d.env.ClusterVersion >= 4 {
 		e.GetPosted().People, e.GetPosted().Value = p.GetPeople(), p.GetValue()
 	}

@@ -129,7 +129,7 @@ func (h *history) begin(start *conv.Start) *thread {
 		name:  fmt.Sprint("#", len(h.all)), contact: id.FromBytes(start.Contact),
 	}
 	c.Version, start.Queue = h.version, support.Bytes()
-	if start.Kind == conv.Kind_KIND_TICKET {
+	if start.Kind == conv.Kind_KIND_TICKET || h.dice.IntN(3) == 0 {
 		start.Email = "customer@example.org"
 	}
 	h.all = append(h.all, c)

@@ -23,7 +23,7 @@ func TestHistoriesOfMerges(t *testing.T) {
 	testlevel.Slow(t)
 	for i := range uint64(*histories) {
 		h := newHistory(*seed+i, entity.Version)
-		if err := h.walk((*history).checkAnswerable, (*history).checkErasure); err != nil {
+		if err := h.walk((*history).checkAnswerable, (*history).checkErasure, (*history).checkMailed); err != nil {
 			t.Fatalf("-seed %d -histories 1: %v\n%s", *seed+i, err, h)
 		}
 	}
@@ -130,7 +130,7 @@ func (h *history) checkAnswerable() error {
 			return fmt.Errorf("%s to %s is unanswered, and %s has ended (I16)", t.marker, t.to.name, end.name)
 		case v.Status == conv.Status_BOT && end.position(t) < 0:
 			return fmt.Errorf("%s to %s is left to a bot that cannot read it (I16)", t.marker, t.to.name)
-		case byEmail && v.Kind == conv.Kind_KIND_LIVE && v.Activity == conv.Activity_CUSTOMER_GONE:
+		case byEmail && v.Kind == conv.Kind_KIND_LIVE && v.Email == "" && v.Activity == conv.Activity_CUSTOMER_GONE:
 			return fmt.Errorf("a reply to %s would stay in the chat %s (I16)", t.marker, end.name)
 		}
 	}

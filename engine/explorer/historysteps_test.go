@@ -18,6 +18,7 @@ var steps = []step{
 	{10, (*history).merge},
 	{3, byLead(&conv.Command{Body: &conv.Command_Unmerge{Unmerge: &conv.Unmerge{}}})},
 	{10, (*history).customerWrites},
+	{2, (*history).customerMailsToChat},
 	{3, (*history).thirdPartyAnswers},
 	{6, (*history).agentReplies},
 	{3, byLead(setStatus(conv.Status_RESOLVED))},
@@ -72,6 +73,17 @@ func (h *history) customerWrites(c *thread) {
 	}
 	t := h.newText()
 	if h.do(c, customer, post(postOf(t, v.Kind))) {
+		t.to = c
+	}
+}
+
+// customerMailsToChat answers a transcript, or an e-mail with unread replies. The tab may be open.
+func (h *history) customerMailsToChat(c *thread) {
+	if c.view().Email == "" {
+		return
+	}
+	t := h.newText()
+	if h.do(c, event.Customer(c.contact), post(postOf(t, conv.Kind_KIND_TICKET))) {
 		t.to = c
 	}
 }

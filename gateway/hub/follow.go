@@ -100,7 +100,8 @@ func (f *Follow) Fill(ctx context.Context, write func(frame []byte) error) error
 			Target: f.topic.feed.ref, Public: !f.agent, After: after, Limit: fillPage,
 		})
 		if h := f.topic.feed.hub; err == nil && f.agent && h.Access != nil {
-			events, err = backend.FillReferences(ctx, h.Backend, events, h.Access(f.sub.Author().ID))
+			access := h.Access(f.sub.Author().ID)
+			events, err = backend.FillReferences(ctx, h.Backend, f.topic.feed.ref.ID, events, access)
 		}
 		if err != nil {
 			return err

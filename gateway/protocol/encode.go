@@ -161,6 +161,7 @@ func (w *writer) body(body any, set []byte) {
 			w.uint(`,"merged_from":`, m.MergedFrom)
 		}
 		w.optional(`,"merged_from_conv":`, m.MergedFromConv)
+		w.optional(`,"merged_through":`, m.MergedThrough)
 		if len(m.Additions) > 0 {
 			w.value(`,"additions":`, m.Additions)
 		}

@@ -74,6 +74,8 @@ type MessageBody struct {
 
 	MergedFromConv string `json:"merged_from_conv,omitempty" class:"plain" doc:"its id. An imported message has only this"`
 
+	MergedThrough string `json:"merged_through,omitempty" class:"plain" doc:"of a note that shows the message of a merged conversation: the one in merged through which it has come. The note has no content while that merge is undone"`
+
 	Additions []Addition `json:"additions,omitempty" doc:"the parts of text that the customer's channel has added, in their order"`
 }
 

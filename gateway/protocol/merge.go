@@ -4,6 +4,19 @@ package protocol
 type MergeConversations struct {
 	Conv string `json:"conv" doc:"the source, which ends"`
 	Into string `json:"into" doc:"the target: another conversation of the same customer that is not closed"`
+
+	MergedContact string `json:"merged_contact,omitempty" doc:"the record of one of the two customers, if merge_contacts has merged it into the other for this merge. An undo then separates the records too. It needs contact.edit"`
+}
+
+// UnmergeOK is the answer to unmerge_conversation.
+type UnmergeOK struct {
+	StillMerged *MergedContacts `json:"still_merged,omitempty" doc:"the records of the two customers, if they were merged apart from the conversations and so stay merged"`
+}
+
+// MergedContacts names two merged records as separate_contacts takes them.
+type MergedContacts struct {
+	Contact string `json:"contact" class:"plain"`
+	From    string `json:"from" class:"plain" doc:"the record that was merged into it"`
 }
 
 // MergedConversation names one side of a merge.

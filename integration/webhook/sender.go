@@ -87,7 +87,7 @@ func (s *Sender) read(ctx context.Context, to *centre.Integration, source id.Ref
 	if w := to.GetWebhook(); w != nil && !hooks.Wants(w, &events[0]) { // it was changed while the event waited
 		return nil, time.Time{}, nil
 	}
-	events, err = backend.FillReferences(ctx, s.Backend, events, backend.FullAccess)
+	events, err = backend.FillReferences(ctx, s.Backend, source.ID, events, backend.FullAccess)
 	if err != nil {
 		return nil, time.Time{}, err
 	}

@@ -78,6 +78,9 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 	case protocol.PublicRated:
 		out.Ratings = append(out.Ratings, protocol.DataRating{At: at, Score: b.Score, Comment: b.Comment})
 	case protocol.AttributesSetBody:
+		if len(conversation.Inherited(e)) > 0 { // the source has these values, and may be another customer's
+			break
+		}
 		out.EarlierAttributes = withReplaced(out.EarlierAttributes, out.Attributes, c.values(e.Body.(*conv.Event).GetAttributesSet().GetValues()))
 	}
 }

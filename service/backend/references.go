@@ -19,12 +19,13 @@ type Access func(context.Context, *conv.View) (bool, error)
 // FullAccess is the Access of a reader who sees all conversations.
 func FullAccess(context.Context, *conv.View) (bool, error) { return true, nil }
 
-// FillReferences returns the events of a conversation, in which the references to messages of merged
-// conversations have their content if the reader has access to those. It does not change events.
+// FillReferences returns the events of the conversation target, in which the references to messages of
+// merged conversations have their content if the reader has access to those. A reference whose merge
+// is undone stays empty, because its message may be another customer's. It does not change events.
 //
 // Errors: those of the backend and of access.
 func FillReferences(
-	ctx context.Context, b Backend, events []event.Event, access Access,
+	ctx context.Context, b Backend, target id.ID, events []event.Event, access Access,
 ) ([]event.Event, error) {
 	var sources map[id.ID]*conv.View // a nil view is one that the reader does not get
 	for i := range events {
@@ -41,16 +42,38 @@ func FillReferences(
 		if _, known := sources[ref.ID]; !known && err == nil {
 			sources[ref.ID], err = readableView(ctx, b, ref, access)
 		}
+		source, merged := sources[ref.ID], false
+		if source != nil && err == nil {
+			merged, err = isStillMerged(ctx, b, source, &events[i], target)
+		}
 		// A source that waits for an operator must not make its target unreadable.
 		lost := errors.Is(err, entity.ErrUnknownEntity) || errors.Is(err, actors.ErrQuarantined)
 		if err != nil && !lost {
 			return nil, err
 		}
-		if source := sources[ref.ID]; source != nil && len(original) > 0 {
+		if merged && len(original) > 0 {
 			events[i] = conversation.Filled(&events[i], &original[0], source)
 		}
 	}
 	return events, nil
+}
+
+// isStillMerged reports whether all merges hold through which a reference has come to its target.
+func isStillMerged(
+	ctx context.Context, b Backend, source *conv.View, reference *event.Event, target id.ID,
+) (bool, error) {
+	path := reference.Body.(*conv.Event).GetPosted().MergedFrom.Path
+	for _, next := range id.ListFromBytes(path[1:]) {
+		if id.FromBytes(source.MergedInto) != next {
+			return false, nil
+		}
+		found, err := b.View(ctx, id.Ref{Kind: id.Conversation, ID: next})
+		if err != nil {
+			return false, err
+		}
+		source = found.(*conv.View)
+	}
+	return id.FromBytes(source.MergedInto) == target, nil
 }
 
 func readableView(ctx context.Context, b Backend, ref id.Ref, access Access) (*conv.View, error) {

@@ -103,9 +103,10 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewWrite[protocol.MergeConversations, protocol.Empty](service.Command{
 			Name: "merge_conversations", Needs: service.ConversationResolve, Scope: service.OnConversation,
 			Since:   conversation.MergeSince,
+			Also:    forMergedContact,
 			Summary: "End a conversation as a duplicate of another one of the same customer, which shows its later messages.",
 		}, mergeConversations),
-		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{
+		service.NewWrite[protocol.OfConv, protocol.UnmergeOK](service.Command{
 			Name: "unmerge_conversation", Needs: service.ConversationResolve, Scope: service.OnConversation,
 			Since:   conversation.MergeSince,
 			Summary: "Undo the merge of a conversation, unless its target is closed.",

@@ -104,7 +104,8 @@ func locateCounterpart(
 func withContent(
 	ctx context.Context, x *service.Exec, message *event.Event,
 ) (*event.Event, *protocol.Error) {
-	filled, err := backend.FillReferences(ctx, x.Backend, []event.Event{*message}, x.AccessOf(x.Caller))
+	events := []event.Event{*message}
+	filled, err := backend.FillReferences(ctx, x.Backend, x.Target.ID, events, x.AccessOf(x.Caller))
 	if err != nil {
 		return nil, service.Fault(err)
 	}

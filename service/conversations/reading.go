@@ -38,7 +38,7 @@ func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protoc
 	}
 	events, err := x.Backend.History(ctx, h)
 	if err == nil {
-		events, err = backend.FillReferences(ctx, x.Backend, events, x.AccessOf(x.Caller))
+		events, err = backend.FillReferences(ctx, x.Backend, x.Target.ID, events, x.AccessOf(x.Caller))
 	}
 	if err != nil {
 		return nil, service.Fault(err)

@@ -219,7 +219,7 @@ func (r *eventReader) fillReferences(
 		if !s.seen || s.err != nil || conversation.Referenced(&e.Event) == nil {
 			continue
 		}
-		filled, err := backend.FillReferences(ctx, r.Backend, []event.Event{e.Event}, r.AccessOf(r.Caller))
+		filled, err := backend.FillReferences(ctx, r.Backend, e.Source.ID, []event.Event{e.Event}, r.AccessOf(r.Caller))
 		s.err = service.Fault(err)
 		if err == nil {
 			e.Event = filled[0]

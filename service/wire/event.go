@@ -249,7 +249,7 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	}
 	m.Tool = toolNote(s, e, p.Tool)
 	m.MergedFrom = p.MergedFrom.GetNumber()
-	m.MergedFromConv = mergedFrom(e, p)
+	m.MergedFromConv, m.MergedThrough = mergedFrom(e, p), mergedThrough(p)
 	switch {
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)

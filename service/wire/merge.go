@@ -28,6 +28,15 @@ func mergedFrom(e *event.Event, p *conv.Posted) string {
 	return conversationID(from.Path[0])
 }
 
+// mergedThrough returns the direct source through which a reference has come, or "" for other messages.
+func mergedThrough(p *conv.Posted) string {
+	if p.Kind() != conv.Reference {
+		return ""
+	}
+	path := p.MergedFrom.Path
+	return conversationID(path[len(path)-1])
+}
+
 func archiveRelayed(a *protocol.ArchivedEvent, b *conv.Relayed) {
 	if b.Note == nil || b.Original != 0 {
 		a.Type = ""

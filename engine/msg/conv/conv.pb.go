@@ -1257,7 +1257,7 @@ func (x Addition_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Addition_Kind.Descriptor instead.
 func (Addition_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34, 0}
 }
 
 type SideThread_State int32
@@ -1306,7 +1306,7 @@ func (x SideThread_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SideThread_State.Descriptor instead.
 func (SideThread_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46, 0}
 }
 
 type Verify_Code int32
@@ -1355,7 +1355,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1410,7 +1410,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101, 0}
 }
 
 type RatingRequest_State int32
@@ -1471,7 +1471,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130, 0}
 }
 
 type TextRange_Field int32
@@ -1520,7 +1520,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142, 0}
 }
 
 type Attachment struct {
@@ -3981,6 +3981,7 @@ func (x *Link) GetMergedInto() []byte {
 type Merge struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"`
+	MergedContact []byte                 `protobuf:"bytes,2,opt,name=merged_contact,json=mergedContact,proto3" json:"merged_contact,omitempty"` // as in Merging
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4018,6 +4019,13 @@ func (*Merge) Descriptor() ([]byte, []int) {
 func (x *Merge) GetInto() []byte {
 	if x != nil {
 		return x.Into
+	}
+	return nil
+}
+
+func (x *Merge) GetMergedContact() []byte {
+	if x != nil {
+		return x.MergedContact
 	}
 	return nil
 }
@@ -4062,13 +4070,14 @@ func (*Unmerge) Descriptor() ([]byte, []int) {
 type Merging struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"`
-	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`                                             // the agent or the program
-	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`                                  // seq of the event merging
-	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`                                     // of the state: the status that an undo restores; none = it was not parked
-	Resolved      *Resolved              `protobuf:"bytes,2510,opt,name=resolved,proto3" json:"resolved,omitempty"`                              // of the state: the resolution that an undo restores; none = it was not resolved
-	Apart         bool                   `protobuf:"varint,2800,opt,name=apart,proto3" json:"apart,omitempty"`                                   // of the state: as in Merged
-	WroteAt       int64                  `protobuf:"varint,2801,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"`                // of the state: the first message since the merge that needs an answer
-	SideAnswered  bool                   `protobuf:"varint,2802,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state: a third party has answered since the merge
+	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`                                               // the agent or the program
+	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`                                    // seq of the event merging
+	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`                                       // of the state: the status that an undo restores; none = it was not parked
+	Resolved      *Resolved              `protobuf:"bytes,2510,opt,name=resolved,proto3" json:"resolved,omitempty"`                                // of the state: the resolution that an undo restores; none = it was not resolved
+	Apart         bool                   `protobuf:"varint,2800,opt,name=apart,proto3" json:"apart,omitempty"`                                     // of the state: as in Merged
+	WroteAt       int64                  `protobuf:"varint,2801,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"`                  // of the state: the first message since the merge that needs an answer
+	SideAnswered  bool                   `protobuf:"varint,2802,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"`   // of the state: a third party has answered since the merge
+	MergedContact []byte                 `protobuf:"bytes,2803,opt,name=merged_contact,json=mergedContact,proto3" json:"merged_contact,omitempty"` // the customer record that was merged for it, which an undo separates. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4159,6 +4168,13 @@ func (x *Merging) GetSideAnswered() bool {
 	return false
 }
 
+func (x *Merging) GetMergedContact() []byte {
+	if x != nil {
+		return x.MergedContact
+	}
+	return nil
+}
+
 // Audience is who reads a conversation as its customer.
 type Audience struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4220,6 +4236,128 @@ func (x *Audience) GetChannel() []byte {
 	return nil
 }
 
+// MergeChanges is what a source has added to its target, and nobody has changed since.
+type MergeChanges struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Labels        [][]byte               `protobuf:"bytes,1,rep,name=labels,proto3" json:"labels,omitempty"`
+	Attributes    []string               `protobuf:"bytes,2,rep,name=attributes,proto3" json:"attributes,omitempty"`     // their keys
+	Awaiting      []int64                `protobuf:"varint,3,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"` // the times of its references that have no reply
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MergeChanges) Reset() {
+	*x = MergeChanges{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MergeChanges) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MergeChanges) ProtoMessage() {}
+
+func (x *MergeChanges) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MergeChanges.ProtoReflect.Descriptor instead.
+func (*MergeChanges) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *MergeChanges) GetLabels() [][]byte {
+	if x != nil {
+		return x.Labels
+	}
+	return nil
+}
+
+func (x *MergeChanges) GetAttributes() []string {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
+}
+
+func (x *MergeChanges) GetAwaiting() []int64 {
+	if x != nil {
+		return x.Awaiting
+	}
+	return nil
+}
+
+// StatusBeforeMerge is the status that an undo gives a target again.
+type StatusBeforeMerge struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Status        Status                 `protobuf:"varint,1,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
+	Reason        CloseReason            `protobuf:"varint,2,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"` // of a resolution
+	SnoozedUntil  int64                  `protobuf:"varint,3,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StatusBeforeMerge) Reset() {
+	*x = StatusBeforeMerge{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StatusBeforeMerge) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StatusBeforeMerge) ProtoMessage() {}
+
+func (x *StatusBeforeMerge) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StatusBeforeMerge.ProtoReflect.Descriptor instead.
+func (*StatusBeforeMerge) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *StatusBeforeMerge) GetStatus() Status {
+	if x != nil {
+		return x.Status
+	}
+	return Status_STATUS_UNSET
+}
+
+func (x *StatusBeforeMerge) GetReason() CloseReason {
+	if x != nil {
+		return x.Reason
+	}
+	return CloseReason_CLOSE_UNSET
+}
+
+func (x *StatusBeforeMerge) GetSnoozedUntil() int64 {
+	if x != nil {
+		return x.SnoozedUntil
+	}
+	return 0
+}
+
 type AddSource struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Source        *MergeSource           `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`
@@ -4232,7 +4370,7 @@ type AddSource struct {
 
 func (x *AddSource) Reset() {
 	*x = AddSource{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4244,7 +4382,7 @@ func (x *AddSource) String() string {
 func (*AddSource) ProtoMessage() {}
 
 func (x *AddSource) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4257,7 +4395,7 @@ func (x *AddSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddSource.ProtoReflect.Descriptor instead.
 func (*AddSource) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *AddSource) GetSource() *MergeSource {
@@ -4302,21 +4440,24 @@ type MergeSource struct {
 	At                 int64                  `protobuf:"varint,9,opt,name=at,proto3" json:"at,omitempty"`                                                  // of the state, as the next two: when the target took the clocks over
 	OwnPriority        int32                  `protobuf:"varint,10,opt,name=own_priority,json=ownPriority,proto3" json:"own_priority,omitempty"`            // what the target had without any merge
 	OwnUnansweredSince int64                  `protobuf:"varint,11,opt,name=own_unanswered_since,json=ownUnansweredSince,proto3" json:"own_unanswered_since,omitempty"`
-	Unresolved         bool                   `protobuf:"varint,12,opt,name=unresolved,proto3" json:"unresolved,omitempty"`                         // until the target is resolved
-	RelayedSince       int64                  `protobuf:"varint,13,opt,name=relayed_since,json=relayedSince,proto3" json:"relayed_since,omitempty"` // of the state: its first later message that the target has not answered
-	SideAnswered       bool                   `protobuf:"varint,14,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state, until the target is resolved: a third party has answered it
-	Contact            []byte                 `protobuf:"bytes,2800,opt,name=contact,proto3" json:"contact,omitempty"`                              // of a command: the sender's. A merge within this contact stays. This and the next three since cluster version 7
-	OwesReply          bool                   `protobuf:"varint,2801,opt,name=owes_reply,json=owesReply,proto3" json:"owes_reply,omitempty"`        // its customer waits outside the target, where no agent has replied since
-	OnlyShown          bool                   `protobuf:"varint,2802,opt,name=only_shown,json=onlyShown,proto3" json:"only_shown,omitempty"`        // with owes_reply: the customer has written since the merge, and the target has only a reference
-	Deleted            bool                   `protobuf:"varint,2803,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // of a command: it is deleted, and has to give up its own sources if they have work
-	Separated          bool                   `protobuf:"varint,2810,opt,name=separated,proto3" json:"separated,omitempty"`                         // with contact: an agent has separated the records
+	Unresolved         bool                   `protobuf:"varint,12,opt,name=unresolved,proto3" json:"unresolved,omitempty"`                                                    // until the target is resolved
+	RelayedSince       int64                  `protobuf:"varint,13,opt,name=relayed_since,json=relayedSince,proto3" json:"relayed_since,omitempty"`                            // of the state: its first later message that the target has not answered
+	SideAnswered       bool                   `protobuf:"varint,14,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"`                            // of the state, until the target is resolved: a third party has answered it
+	Contact            []byte                 `protobuf:"bytes,2800,opt,name=contact,proto3" json:"contact,omitempty"`                                                         // of a command: the sender's. A merge within this contact stays. This and the next three since cluster version 7
+	OwesReply          bool                   `protobuf:"varint,2801,opt,name=owes_reply,json=owesReply,proto3" json:"owes_reply,omitempty"`                                   // its customer waits outside the target, where no agent has replied since
+	OnlyShown          bool                   `protobuf:"varint,2802,opt,name=only_shown,json=onlyShown,proto3" json:"only_shown,omitempty"`                                   // with owes_reply: the customer has written since the merge, and the target has only a reference
+	Deleted            bool                   `protobuf:"varint,2803,opt,name=deleted,proto3" json:"deleted,omitempty"`                                                        // of a command: it is deleted, and has to give up its own sources if they have work
+	Separated          bool                   `protobuf:"varint,2810,opt,name=separated,proto3" json:"separated,omitempty"`                                                    // with contact: an agent has separated the records
+	Changes            *MergeChanges          `protobuf:"bytes,2811,opt,name=changes,proto3" json:"changes,omitempty"`                                                         // of the state: what an undo takes from the target. This and the next two since cluster version 8
+	ReplyChannel       Channel                `protobuf:"varint,2812,opt,name=reply_channel,json=replyChannel,proto3,enum=parley.conv.Channel" json:"reply_channel,omitempty"` // where its customer expects replies; unset = wherever the target gives them
+	ChatReply          uint64                 `protobuf:"varint,2813,opt,name=chat_reply,json=chatReply,proto3" json:"chat_reply,omitempty"`                                   // of the state: public number of the reply that a chat has given instead, until its customer writes there
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
 
 func (x *MergeSource) Reset() {
 	*x = MergeSource{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4328,7 +4469,7 @@ func (x *MergeSource) String() string {
 func (*MergeSource) ProtoMessage() {}
 
 func (x *MergeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4341,7 +4482,7 @@ func (x *MergeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergeSource.ProtoReflect.Descriptor instead.
 func (*MergeSource) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *MergeSource) GetConversation() []byte {
@@ -4477,6 +4618,27 @@ func (x *MergeSource) GetSeparated() bool {
 	return false
 }
 
+func (x *MergeSource) GetChanges() *MergeChanges {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+func (x *MergeSource) GetReplyChannel() Channel {
+	if x != nil {
+		return x.ReplyChannel
+	}
+	return Channel_CHANNEL_UNSET
+}
+
+func (x *MergeSource) GetChatReply() uint64 {
+	if x != nil {
+		return x.ChatReply
+	}
+	return 0
+}
+
 // Merged is a merge or its undoing, in the logs of both conversations.
 type Merged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4492,7 +4654,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4504,7 +4666,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4517,7 +4679,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Merged) GetConversation() []byte {
@@ -4577,7 +4739,7 @@ type Relay struct {
 
 func (x *Relay) Reset() {
 	*x = Relay{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4589,7 +4751,7 @@ func (x *Relay) String() string {
 func (*Relay) ProtoMessage() {}
 
 func (x *Relay) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4602,7 +4764,7 @@ func (x *Relay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relay.ProtoReflect.Descriptor instead.
 func (*Relay) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Relay) GetMessage() *Post {
@@ -4660,7 +4822,7 @@ type Show struct {
 
 func (x *Show) Reset() {
 	*x = Show{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4672,7 +4834,7 @@ func (x *Show) String() string {
 func (*Show) ProtoMessage() {}
 
 func (x *Show) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4685,7 +4847,7 @@ func (x *Show) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Show.ProtoReflect.Descriptor instead.
 func (*Show) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Show) GetReference() *Posted {
@@ -4719,20 +4881,21 @@ func (x *Show) GetQuotedIn() []byte {
 // MergedFrom is the way that a message has taken.
 type MergedFrom struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`  // of the conversation to which the customer has sent it; 0 = it begins a follow-up, or is imported
-	Path          [][]byte               `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`       // that conversation, and those that have passed it on
-	Contact       []byte                 `protobuf:"bytes,3,opt,name=contact,proto3" json:"contact,omitempty"` // of that conversation, if its effect has contained the message
-	Kept          bool                   `protobuf:"varint,2800,opt,name=kept,proto3" json:"kept,omitempty"`   // that conversation has the original. This and the next three since cluster version 7
-	Seq           uint64                 `protobuf:"varint,2801,opt,name=seq,proto3" json:"seq,omitempty"`     // of the original, in a reference: a note without content, which readers take from there
-	At            int64                  `protobuf:"varint,2802,opt,name=at,proto3" json:"at,omitempty"`       // with seq. It tells the original from the message that had its seq before a backup was restored
-	Side          bool                   `protobuf:"varint,2803,opt,name=side,proto3" json:"side,omitempty"`   // with seq: the original is an answer in a side conversation
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`                                                             // of the conversation to which the customer has sent it; 0 = it begins a follow-up, or is imported
+	Path          [][]byte               `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`                                                                  // that conversation, and those that have passed it on
+	Contact       []byte                 `protobuf:"bytes,3,opt,name=contact,proto3" json:"contact,omitempty"`                                                            // of that conversation, if its effect has contained the message
+	Kept          bool                   `protobuf:"varint,2800,opt,name=kept,proto3" json:"kept,omitempty"`                                                              // that conversation has the original. This and the next three since cluster version 7
+	Seq           uint64                 `protobuf:"varint,2801,opt,name=seq,proto3" json:"seq,omitempty"`                                                                // of the original, in a reference: a note without content, which readers take from there
+	At            int64                  `protobuf:"varint,2802,opt,name=at,proto3" json:"at,omitempty"`                                                                  // with seq. It tells the original from the message that had its seq before a backup was restored
+	Side          bool                   `protobuf:"varint,2803,opt,name=side,proto3" json:"side,omitempty"`                                                              // with seq: the original is an answer in a side conversation
+	ReplyChannel  Channel                `protobuf:"varint,2804,opt,name=reply_channel,json=replyChannel,proto3,enum=parley.conv.Channel" json:"reply_channel,omitempty"` // with seq: as in MergeSource. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MergedFrom) Reset() {
 	*x = MergedFrom{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4744,7 +4907,7 @@ func (x *MergedFrom) String() string {
 func (*MergedFrom) ProtoMessage() {}
 
 func (x *MergedFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4757,7 +4920,7 @@ func (x *MergedFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergedFrom.ProtoReflect.Descriptor instead.
 func (*MergedFrom) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *MergedFrom) GetNumber() uint64 {
@@ -4809,6 +4972,13 @@ func (x *MergedFrom) GetSide() bool {
 	return false
 }
 
+func (x *MergedFrom) GetReplyChannel() Channel {
+	if x != nil {
+		return x.ReplyChannel
+	}
+	return Channel_CHANNEL_UNSET
+}
+
 // Relayed records in a merged conversation where a message of its customer or of a side conversation has gone.
 type Relayed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4823,7 +4993,7 @@ type Relayed struct {
 
 func (x *Relayed) Reset() {
 	*x = Relayed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4835,7 +5005,7 @@ func (x *Relayed) String() string {
 func (*Relayed) ProtoMessage() {}
 
 func (x *Relayed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4848,7 +5018,7 @@ func (x *Relayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relayed.ProtoReflect.Descriptor instead.
 func (*Relayed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Relayed) GetNote() *MessageCopy {
@@ -4897,7 +5067,7 @@ type MessageCopy struct {
 
 func (x *MessageCopy) Reset() {
 	*x = MessageCopy{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4909,7 +5079,7 @@ func (x *MessageCopy) String() string {
 func (*MessageCopy) ProtoMessage() {}
 
 func (x *MessageCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4922,7 +5092,7 @@ func (x *MessageCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageCopy.ProtoReflect.Descriptor instead.
 func (*MessageCopy) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *MessageCopy) GetConversation() []byte {
@@ -4955,7 +5125,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4967,7 +5137,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4980,7 +5150,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -5042,7 +5212,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5054,7 +5224,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5067,7 +5237,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Live) GetSession() []byte {
@@ -5093,7 +5263,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5105,7 +5275,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5118,7 +5288,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -5189,7 +5359,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5201,7 +5371,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5214,7 +5384,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Record) GetContact() []byte {
@@ -5275,7 +5445,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5287,7 +5457,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5300,7 +5470,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Post) GetText() string {
@@ -5522,7 +5692,7 @@ type Addition struct {
 
 func (x *Addition) Reset() {
 	*x = Addition{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5534,7 +5704,7 @@ func (x *Addition) String() string {
 func (*Addition) ProtoMessage() {}
 
 func (x *Addition) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5547,7 +5717,7 @@ func (x *Addition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Addition.ProtoReflect.Descriptor instead.
 func (*Addition) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Addition) GetKind() Addition_Kind {
@@ -5603,7 +5773,7 @@ type Choice struct {
 
 func (x *Choice) Reset() {
 	*x = Choice{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5615,7 +5785,7 @@ func (x *Choice) String() string {
 func (*Choice) ProtoMessage() {}
 
 func (x *Choice) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5628,7 +5798,7 @@ func (x *Choice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Choice.ProtoReflect.Descriptor instead.
 func (*Choice) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Choice) GetLabel() string {
@@ -5657,7 +5827,7 @@ type ArticleCard struct {
 
 func (x *ArticleCard) Reset() {
 	*x = ArticleCard{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5669,7 +5839,7 @@ func (x *ArticleCard) String() string {
 func (*ArticleCard) ProtoMessage() {}
 
 func (x *ArticleCard) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5682,7 +5852,7 @@ func (x *ArticleCard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleCard.ProtoReflect.Descriptor instead.
 func (*ArticleCard) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ArticleCard) GetId() []byte {
@@ -5718,7 +5888,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5730,7 +5900,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5743,7 +5913,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -5779,7 +5949,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5791,7 +5961,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5804,7 +5974,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -5852,7 +6022,7 @@ type Delivery struct {
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5864,7 +6034,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5877,7 +6047,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -5989,7 +6159,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6001,7 +6171,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6014,7 +6184,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -6047,7 +6217,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6059,7 +6229,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6072,7 +6242,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -6094,7 +6264,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6106,7 +6276,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6119,7 +6289,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -6160,7 +6330,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6172,7 +6342,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6185,7 +6355,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -6264,7 +6434,7 @@ type Side struct {
 
 func (x *Side) Reset() {
 	*x = Side{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6276,7 +6446,7 @@ func (x *Side) String() string {
 func (*Side) ProtoMessage() {}
 
 func (x *Side) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6289,7 +6459,7 @@ func (x *Side) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Side.ProtoReflect.Descriptor instead.
 func (*Side) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Side) GetId() uint32 {
@@ -6381,7 +6551,7 @@ type SideOrigin struct {
 
 func (x *SideOrigin) Reset() {
 	*x = SideOrigin{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6393,7 +6563,7 @@ func (x *SideOrigin) String() string {
 func (*SideOrigin) ProtoMessage() {}
 
 func (x *SideOrigin) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6406,7 +6576,7 @@ func (x *SideOrigin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideOrigin.ProtoReflect.Descriptor instead.
 func (*SideOrigin) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *SideOrigin) GetConversation() []byte {
@@ -6449,7 +6619,7 @@ type SideThread struct {
 
 func (x *SideThread) Reset() {
 	*x = SideThread{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6461,7 +6631,7 @@ func (x *SideThread) String() string {
 func (*SideThread) ProtoMessage() {}
 
 func (x *SideThread) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6474,7 +6644,7 @@ func (x *SideThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideThread.ProtoReflect.Descriptor instead.
 func (*SideThread) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SideThread) GetId() uint32 {
@@ -6561,7 +6731,7 @@ type SidePost struct {
 
 func (x *SidePost) Reset() {
 	*x = SidePost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6573,7 +6743,7 @@ func (x *SidePost) String() string {
 func (*SidePost) ProtoMessage() {}
 
 func (x *SidePost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6586,7 +6756,7 @@ func (x *SidePost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SidePost.ProtoReflect.Descriptor instead.
 func (*SidePost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *SidePost) GetSide() uint32 {
@@ -6644,7 +6814,7 @@ type SideReply struct {
 
 func (x *SideReply) Reset() {
 	*x = SideReply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6656,7 +6826,7 @@ func (x *SideReply) String() string {
 func (*SideReply) ProtoMessage() {}
 
 func (x *SideReply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6669,7 +6839,7 @@ func (x *SideReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideReply.ProtoReflect.Descriptor instead.
 func (*SideReply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *SideReply) GetOrigin() *SideOrigin {
@@ -6759,7 +6929,7 @@ type SideTicket struct {
 
 func (x *SideTicket) Reset() {
 	*x = SideTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6771,7 +6941,7 @@ func (x *SideTicket) String() string {
 func (*SideTicket) ProtoMessage() {}
 
 func (x *SideTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6784,7 +6954,7 @@ func (x *SideTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideTicket.ProtoReflect.Descriptor instead.
 func (*SideTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *SideTicket) GetDeleted() []byte {
@@ -6805,7 +6975,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6817,7 +6987,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6830,7 +7000,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -6861,7 +7031,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6873,7 +7043,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6886,7 +7056,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -6929,7 +7099,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6941,7 +7111,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6954,7 +7124,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Offer) GetR() []byte {
@@ -6994,7 +7164,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7006,7 +7176,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7019,7 +7189,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Accept) GetR() []byte {
@@ -7039,7 +7209,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7051,7 +7221,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7064,7 +7234,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Decline) GetR() []byte {
@@ -7091,7 +7261,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7103,7 +7273,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7116,7 +7286,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Holds) GetR() []byte {
@@ -7143,7 +7313,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7155,7 +7325,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7168,7 +7338,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -7197,7 +7367,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7209,7 +7379,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7222,7 +7392,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -7262,7 +7432,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7274,7 +7444,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7287,7 +7457,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -7305,7 +7475,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7317,7 +7487,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7330,7 +7500,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 type Resolve struct {
@@ -7343,7 +7513,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7355,7 +7525,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7368,7 +7538,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -7393,7 +7563,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7405,7 +7575,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7418,7 +7588,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 type End struct {
@@ -7429,7 +7599,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7441,7 +7611,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7454,7 +7624,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -7467,7 +7637,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7479,7 +7649,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7492,7 +7662,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Delete) GetUnfinished() bool {
@@ -7510,7 +7680,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7522,7 +7692,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7535,7 +7705,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 // Erase is both the command and its event.
@@ -7548,7 +7718,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7560,7 +7730,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7573,7 +7743,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -7595,7 +7765,7 @@ type EraseOutdated struct {
 
 func (x *EraseOutdated) Reset() {
 	*x = EraseOutdated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7607,7 +7777,7 @@ func (x *EraseOutdated) String() string {
 func (*EraseOutdated) ProtoMessage() {}
 
 func (x *EraseOutdated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7620,7 +7790,7 @@ func (x *EraseOutdated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseOutdated.ProtoReflect.Descriptor instead.
 func (*EraseOutdated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *EraseOutdated) GetTexts() []string {
@@ -7654,7 +7824,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7666,7 +7836,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7679,7 +7849,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -7704,7 +7874,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7716,7 +7886,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7729,7 +7899,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 type Transfer struct {
@@ -7744,7 +7914,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7756,7 +7926,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7769,7 +7939,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -7812,7 +7982,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7824,7 +7994,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7837,7 +8007,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -7871,7 +8041,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7883,7 +8053,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7896,7 +8066,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -7922,7 +8092,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7934,7 +8104,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7947,7 +8117,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -7967,7 +8137,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7979,7 +8149,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7992,7 +8162,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -8018,7 +8188,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8030,7 +8200,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8043,7 +8213,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -8063,7 +8233,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8075,7 +8245,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8088,7 +8258,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -8107,7 +8277,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8119,7 +8289,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8132,7 +8302,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Mute) GetOff() bool {
@@ -8151,7 +8321,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8163,7 +8333,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8176,7 +8346,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Transcript) GetTo() string {
@@ -8194,7 +8364,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8206,7 +8376,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8219,7 +8389,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 type Announce struct {
@@ -8233,7 +8403,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8245,7 +8415,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8258,7 +8428,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Announce) GetText() string {
@@ -8297,7 +8467,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8309,7 +8479,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8322,7 +8492,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -8380,24 +8550,25 @@ type Mail struct {
 	Kind          MailKind               `protobuf:"varint,1,opt,name=kind,proto3,enum=parley.conv.MailKind" json:"kind,omitempty"`
 	State         MailState              `protobuf:"varint,2,opt,name=state,proto3,enum=parley.conv.MailState" json:"state,omitempty"`
 	To            string                 `protobuf:"bytes,3,opt,name=to,proto3" json:"to,omitempty"`
-	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`                             // public number: the messages behind it are sent
-	Upto          uint64                 `protobuf:"varint,5,opt,name=upto,proto3" json:"upto,omitempty"`                               // public number of the last message
-	At            int64                  `protobuf:"varint,6,opt,name=at,proto3" json:"at,omitempty"`                                   // when it was requested, unix ms
-	ByCustomer    bool                   `protobuf:"varint,7,opt,name=by_customer,json=byCustomer,proto3" json:"by_customer,omitempty"` // the customer requested it, and is told the result
-	Messages      uint32                 `protobuf:"varint,8,opt,name=messages,proto3" json:"messages,omitempty"`                       // of the result
-	Why           string                 `protobuf:"bytes,9,opt,name=why,proto3" json:"why,omitempty"`                                  // of a failure, see mail/send
-	Detail        string                 `protobuf:"bytes,10,opt,name=detail,proto3" json:"detail,omitempty"`                           // of a failure or the first delay: what the server said
-	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                             // of a delay: the next attempt, unix ms
-	Again         bool                   `protobuf:"varint,520,opt,name=again,proto3" json:"again,omitempty"`                           // it has the replies of an e-mail that has failed; of a delay: an agent has asked for the next attempt
-	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                            // of SIDE: the id of the side conversation
-	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`                              // of SIDE: the message, which has the recipients
+	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`                                      // public number: the messages behind it are sent
+	Upto          uint64                 `protobuf:"varint,5,opt,name=upto,proto3" json:"upto,omitempty"`                                        // public number of the last message
+	At            int64                  `protobuf:"varint,6,opt,name=at,proto3" json:"at,omitempty"`                                            // when it was requested, unix ms
+	ByCustomer    bool                   `protobuf:"varint,7,opt,name=by_customer,json=byCustomer,proto3" json:"by_customer,omitempty"`          // the customer requested it, and is told the result
+	Messages      uint32                 `protobuf:"varint,8,opt,name=messages,proto3" json:"messages,omitempty"`                                // of the result
+	Why           string                 `protobuf:"bytes,9,opt,name=why,proto3" json:"why,omitempty"`                                           // of a failure, see mail/send
+	Detail        string                 `protobuf:"bytes,10,opt,name=detail,proto3" json:"detail,omitempty"`                                    // of a failure or the first delay: what the server said
+	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                                      // of a delay: the next attempt, unix ms
+	Again         bool                   `protobuf:"varint,520,opt,name=again,proto3" json:"again,omitempty"`                                    // it has the replies of an e-mail that has failed; of a delay: an agent has asked for the next attempt
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                                     // of SIDE: the id of the side conversation
+	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`                                       // of SIDE: the message, which has the recipients
+	AnswersEmail  bool                   `protobuf:"varint,2402,opt,name=answers_email,json=answersEmail,proto3" json:"answers_email,omitempty"` // of UNREAD: it is sent even if the customer has read the replies in the chat. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8409,7 +8580,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8422,7 +8593,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -8523,6 +8694,13 @@ func (x *Mail) GetSeq() uint64 {
 	return 0
 }
 
+func (x *Mail) GetAnswersEmail() bool {
+	if x != nil {
+		return x.AnswersEmail
+	}
+	return false
+}
+
 // ReplyFailed records that the customer lacks an answer, because a reply has not arrived.
 type ReplyFailed struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
@@ -8536,7 +8714,7 @@ type ReplyFailed struct {
 
 func (x *ReplyFailed) Reset() {
 	*x = ReplyFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8548,7 +8726,7 @@ func (x *ReplyFailed) String() string {
 func (*ReplyFailed) ProtoMessage() {}
 
 func (x *ReplyFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8561,7 +8739,7 @@ func (x *ReplyFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplyFailed.ProtoReflect.Descriptor instead.
 func (*ReplyFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ReplyFailed) GetDeleted() bool {
@@ -8605,7 +8783,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8617,7 +8795,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8630,7 +8808,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -8673,7 +8851,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8685,7 +8863,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8698,7 +8876,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -8738,7 +8916,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8750,7 +8928,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8763,7 +8941,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -8783,7 +8961,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8795,7 +8973,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8808,7 +8986,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -8851,7 +9029,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8863,7 +9041,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8876,7 +9054,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -9074,7 +9252,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9086,7 +9264,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9099,7 +9277,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -10083,7 +10261,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10095,7 +10273,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10108,7 +10286,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -10157,7 +10335,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10169,7 +10347,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10182,7 +10360,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -10225,7 +10403,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10237,7 +10415,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10250,7 +10428,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *BotState) GetId() []byte {
@@ -10385,7 +10563,7 @@ type ToolExcerpt struct {
 
 func (x *ToolExcerpt) Reset() {
 	*x = ToolExcerpt{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10397,7 +10575,7 @@ func (x *ToolExcerpt) String() string {
 func (*ToolExcerpt) ProtoMessage() {}
 
 func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10410,7 +10588,7 @@ func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolExcerpt.ProtoReflect.Descriptor instead.
 func (*ToolExcerpt) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ToolExcerpt) GetStep() *ToolStep {
@@ -10462,7 +10640,7 @@ type ToolStep struct {
 
 func (x *ToolStep) Reset() {
 	*x = ToolStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10474,7 +10652,7 @@ func (x *ToolStep) String() string {
 func (*ToolStep) ProtoMessage() {}
 
 func (x *ToolStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10487,7 +10665,7 @@ func (x *ToolStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
 func (*ToolStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ToolStep) GetCall() uint64 {
@@ -10572,7 +10750,7 @@ type SentChange struct {
 
 func (x *SentChange) Reset() {
 	*x = SentChange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10584,7 +10762,7 @@ func (x *SentChange) String() string {
 func (*SentChange) ProtoMessage() {}
 
 func (x *SentChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10597,7 +10775,7 @@ func (x *SentChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SentChange.ProtoReflect.Descriptor instead.
 func (*SentChange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *SentChange) GetFingerprint() []byte {
@@ -10632,7 +10810,7 @@ type ModelReasoning struct {
 
 func (x *ModelReasoning) Reset() {
 	*x = ModelReasoning{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10644,7 +10822,7 @@ func (x *ModelReasoning) String() string {
 func (*ModelReasoning) ProtoMessage() {}
 
 func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10657,7 +10835,7 @@ func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModelReasoning.ProtoReflect.Descriptor instead.
 func (*ModelReasoning) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ModelReasoning) GetText() string {
@@ -10693,7 +10871,7 @@ type ToolCall struct {
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10705,7 +10883,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10718,7 +10896,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10806,7 +10984,7 @@ type CallTool struct {
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10818,7 +10996,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10831,7 +11009,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -10890,7 +11068,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10902,7 +11080,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10915,7 +11093,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -10964,7 +11142,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10976,7 +11154,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10989,7 +11167,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -11019,7 +11197,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11031,7 +11209,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11044,7 +11222,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -11086,7 +11264,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11098,7 +11276,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11111,7 +11289,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -11143,7 +11321,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11155,7 +11333,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11168,7 +11346,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Verification) GetEmail() string {
@@ -11225,7 +11403,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11237,7 +11415,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11250,7 +11428,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -11283,7 +11461,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11295,7 +11473,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11308,7 +11486,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -11333,7 +11511,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11345,7 +11523,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11358,7 +11536,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -11417,7 +11595,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11429,7 +11607,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11442,7 +11620,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -11493,7 +11671,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11505,7 +11683,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11518,7 +11696,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -11559,7 +11737,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11571,7 +11749,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11584,7 +11762,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -11636,7 +11814,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11648,7 +11826,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11661,7 +11839,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Started) GetContact() []byte {
@@ -11868,7 +12046,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11880,7 +12058,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11893,7 +12071,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -11942,7 +12120,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11954,7 +12132,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11967,7 +12145,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -11994,7 +12172,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12006,7 +12184,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12019,7 +12197,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -12039,7 +12217,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12051,7 +12229,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12064,7 +12242,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -12115,13 +12293,14 @@ type Posted struct {
 	Verification     *VerificationStep      `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                                 // of the assistant's message or note. Since cluster version 6
 	SilentUntil      int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"`                // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	Additions        []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                                       // as in Post, since cluster version 5. The last line has them without seq and excerpt
+	WantsEmail       bool                   `protobuf:"varint,2802,opt,name=wants_email,json=wantsEmail,proto3" json:"wants_email,omitempty"`                  // of a customer: it is an e-mail to a chat, which mails its replies from now on. Since cluster version 8
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12133,7 +12312,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12146,7 +12325,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Posted) GetText() string {
@@ -12422,6 +12601,13 @@ func (x *Posted) GetAdditions() []*Addition {
 	return nil
 }
 
+func (x *Posted) GetWantsEmail() bool {
+	if x != nil {
+		return x.WantsEmail
+	}
+	return false
+}
+
 type Queued struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	N             uint64                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"`
@@ -12438,7 +12624,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12450,7 +12636,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12463,7 +12649,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -12532,7 +12718,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12544,7 +12730,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12557,7 +12743,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -12586,7 +12772,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12598,7 +12784,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12611,7 +12797,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Offered) GetR() []byte {
@@ -12653,7 +12839,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12665,7 +12851,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12678,7 +12864,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -12718,7 +12904,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12730,7 +12916,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12743,7 +12929,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -12818,7 +13004,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12830,7 +13016,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12843,7 +13029,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -12912,7 +13098,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12924,7 +13110,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12937,7 +13123,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -12969,7 +13155,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12981,7 +13167,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12994,7 +13180,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -13056,13 +13242,14 @@ type Reopened struct {
 	UnansweredSince int64                  `protobuf:"varint,2501,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"` // with unmerged: a later message has got no answer in the target
 	Resolved        bool                   `protobuf:"varint,180,opt,name=resolved,proto3" json:"resolved,omitempty"`                                       // it was resolved, and not only parked
 	FollowUp        bool                   `protobuf:"varint,760,opt,name=follow_up,json=followUp,proto3" json:"follow_up,omitempty"`                       // with snooze_over: the agent has to act next. Since cluster version 4
+	Reversible      bool                   `protobuf:"varint,2502,opt,name=reversible,proto3" json:"reversible,omitempty"`                                  // with for_merge: an undo restores the status. Since cluster version 8
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13074,7 +13261,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13087,7 +13274,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -13146,6 +13333,13 @@ func (x *Reopened) GetFollowUp() bool {
 	return false
 }
 
+func (x *Reopened) GetReversible() bool {
+	if x != nil {
+		return x.Reversible
+	}
+	return false
+}
+
 type Closed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Reason        CloseReason            `protobuf:"varint,1,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
@@ -13159,7 +13353,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13171,7 +13365,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13184,7 +13378,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -13233,7 +13427,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13245,7 +13439,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13258,7 +13452,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -13291,7 +13485,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13303,7 +13497,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13316,7 +13510,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -13337,7 +13531,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13349,7 +13543,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13362,7 +13556,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -13394,7 +13588,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13406,7 +13600,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13419,7 +13613,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 type Rated struct {
@@ -13432,7 +13626,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13444,7 +13638,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13457,7 +13651,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -13487,7 +13681,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13499,7 +13693,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13512,7 +13706,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -13560,7 +13754,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13572,7 +13766,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13585,7 +13779,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -13653,7 +13847,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13665,7 +13859,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13678,7 +13872,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -13697,7 +13891,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13709,7 +13903,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13722,7 +13916,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -13742,7 +13936,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13754,7 +13948,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13767,7 +13961,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -13792,7 +13986,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13804,7 +13998,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13817,7 +14011,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 type StatusSet struct {
@@ -13826,13 +14020,14 @@ type StatusSet struct {
 	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"`                           // of SNOOZED; 0 = until the customer writes
 	R             []byte                 `protobuf:"bytes,3,opt,name=r,proto3" json:"r,omitempty"`                                    // reservation that ended with it
 	Inactive      bool                   `protobuf:"varint,820,opt,name=inactive,proto3" json:"inactive,omitempty"`                   // the customer was silent (T23). Since cluster version 4
+	Unmerged      bool                   `protobuf:"varint,821,opt,name=unmerged,proto3" json:"unmerged,omitempty"`                   // an undo parks the target of a merge again, which may be waiting for an agent. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13844,7 +14039,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13857,7 +14052,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -13888,6 +14083,13 @@ func (x *StatusSet) GetInactive() bool {
 	return false
 }
 
+func (x *StatusSet) GetUnmerged() bool {
+	if x != nil {
+		return x.Unmerged
+	}
+	return false
+}
+
 type PrioritySet struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Priority      int32                  `protobuf:"varint,1,opt,name=priority,proto3" json:"priority,omitempty"` // as in Rank
@@ -13897,7 +14099,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13909,7 +14111,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13922,7 +14124,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -13943,7 +14145,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13955,7 +14157,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13968,7 +14170,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -13996,7 +14198,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14008,7 +14210,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14021,7 +14223,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Muted) GetOff() bool {
@@ -14056,7 +14258,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14068,7 +14270,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14081,7 +14283,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -14154,7 +14356,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14166,7 +14368,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14179,7 +14381,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -14229,7 +14431,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14241,7 +14443,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14254,7 +14456,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -14288,7 +14490,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14300,7 +14502,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14313,7 +14515,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -14348,7 +14550,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14360,7 +14562,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14373,7 +14575,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -14452,7 +14654,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14464,7 +14666,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14477,7 +14679,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -14525,7 +14727,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14537,7 +14739,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14550,7 +14752,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -14570,7 +14772,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14582,7 +14784,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14595,7 +14797,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Joined) GetR() []byte {
@@ -14623,7 +14825,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14635,7 +14837,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14648,7 +14850,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Left) GetR() []byte {
@@ -14681,7 +14883,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14693,7 +14895,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14706,7 +14908,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -14725,7 +14927,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14737,7 +14939,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14750,7 +14952,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -14770,7 +14972,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14782,7 +14984,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14795,7 +14997,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -14906,7 +15108,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14918,7 +15120,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14931,7 +15133,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *View) GetId() []byte {
@@ -15620,34 +15822,37 @@ type State struct {
 	SideTicket         []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`                   // the ticket in which they continue after the conversation has closed
 	ReopenedForSide    bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"` // a third party has reopened it after its resolution, and the customer has not written since
 	// The answer is the replies since the customer's last message or the last failure.
-	AnswerSince       int64      `protobuf:"varint,2703,opt,name=answer_since,json=answerSince,proto3" json:"answer_since,omitempty"`                   // since when the customer had waited for it
-	AnswerAfter       uint64     `protobuf:"varint,2704,opt,name=answer_after,json=answerAfter,proto3" json:"answer_after,omitempty"`                   // the public number before its first reply
-	AnswerUpto        uint64     `protobuf:"varint,2705,opt,name=answer_upto,json=answerUpto,proto3" json:"answer_upto,omitempty"`                      // the public number of its last reply
-	AnswerReplies     uint32     `protobuf:"varint,2706,opt,name=answer_replies,json=answerReplies,proto3" json:"answer_replies,omitempty"`             // its replies, without those that were deleted before they arrived
-	ReplyFailed       bool       `protobuf:"varint,2702,opt,name=reply_failed,json=replyFailed,proto3" json:"reply_failed,omitempty"`                   // the customer is unanswered only because the answer has not arrived
-	AnswerAt          int64      `protobuf:"varint,2708,opt,name=answer_at,json=answerAt,proto3" json:"answer_at,omitempty"`                            // the time of its last reply
-	DeletedUnfinished bool       `protobuf:"varint,2707,opt,name=deleted_unfinished,json=deletedUnfinished,proto3" json:"deleted_unfinished,omitempty"` // as unfinished in Delete
-	WokenBy           WokenBy    `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`      // until an agent has it, or the customer writes
-	Awaiting          []int64    `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                      // as in View
-	ReopenedAt        int64      `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                       // after it was resolved
-	QueueByRule       bool       `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
-	ReplyUntil        int64      `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
-	UnattendedN       uint64     `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
-	UnreadAt          int64      `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
-	UnreadPub         uint64     `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
-	SilentUntil       int64      `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
-	Reminded          bool       `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
-	DeletedAt         int64      `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
-	ErasedAt          int64      `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
-	Targets           *Targets   `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
-	RuleState         *RuleState `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
+	AnswerSince       int64              `protobuf:"varint,2703,opt,name=answer_since,json=answerSince,proto3" json:"answer_since,omitempty"`                   // since when the customer had waited for it
+	AnswerAfter       uint64             `protobuf:"varint,2704,opt,name=answer_after,json=answerAfter,proto3" json:"answer_after,omitempty"`                   // the public number before its first reply
+	AnswerUpto        uint64             `protobuf:"varint,2705,opt,name=answer_upto,json=answerUpto,proto3" json:"answer_upto,omitempty"`                      // the public number of its last reply
+	AnswerReplies     uint32             `protobuf:"varint,2706,opt,name=answer_replies,json=answerReplies,proto3" json:"answer_replies,omitempty"`             // its replies, without those that were deleted before they arrived
+	ReplyFailed       bool               `protobuf:"varint,2702,opt,name=reply_failed,json=replyFailed,proto3" json:"reply_failed,omitempty"`                   // the customer is unanswered only because the answer has not arrived
+	AnswerAt          int64              `protobuf:"varint,2708,opt,name=answer_at,json=answerAt,proto3" json:"answer_at,omitempty"`                            // the time of its last reply
+	DeletedUnfinished bool               `protobuf:"varint,2707,opt,name=deleted_unfinished,json=deletedUnfinished,proto3" json:"deleted_unfinished,omitempty"` // as unfinished in Delete
+	WokenBy           WokenBy            `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`      // until an agent has it, or the customer writes
+	Awaiting          []int64            `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                      // as in View
+	ReopenedAt        int64              `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                       // after it was resolved
+	QueueByRule       bool               `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
+	ReplyUntil        int64              `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
+	UnattendedN       uint64             `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	UnreadAt          int64              `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
+	UnreadPub         uint64             `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
+	SilentUntil       int64              `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
+	Reminded          bool               `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
+	DeletedAt         int64              `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
+	ErasedAt          int64              `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
+	Targets           *Targets           `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
+	RuleState         *RuleState         `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
+	BeforeMerge       *StatusBeforeMerge `protobuf:"bytes,2709,opt,name=before_merge,json=beforeMerge,proto3" json:"before_merge,omitempty"`       // none unless only its sources have reopened it
+	WroteByEmail      bool               `protobuf:"varint,2710,opt,name=wrote_by_email,json=wroteByEmail,proto3" json:"wrote_by_email,omitempty"` // the last message of the customer of this chat was an e-mail
+	EmailReplies      *MailRange         `protobuf:"bytes,2711,opt,name=email_replies,json=emailReplies,proto3" json:"email_replies,omitempty"`    // the latest replies of a chat that answer an e-mail
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15659,7 +15864,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15672,7 +15877,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -16417,6 +16622,27 @@ func (x *State) GetRuleState() *RuleState {
 	return nil
 }
 
+func (x *State) GetBeforeMerge() *StatusBeforeMerge {
+	if x != nil {
+		return x.BeforeMerge
+	}
+	return nil
+}
+
+func (x *State) GetWroteByEmail() bool {
+	if x != nil {
+		return x.WroteByEmail
+	}
+	return false
+}
+
+func (x *State) GetEmailReplies() *MailRange {
+	if x != nil {
+		return x.EmailReplies
+	}
+	return nil
+}
+
 // MailLedger is what a conversation knows of its e-mails.
 type MailLedger struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -16438,7 +16664,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16450,7 +16676,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16463,7 +16689,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -16561,7 +16787,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16573,7 +16799,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16586,7 +16812,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{153}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16820,10 +17046,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06status\x18\x04 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x1a\n" +
 	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\x12 \n" +
 	"\vmerged_into\x18\xce\x13 \x01(\fR\n" +
-	"mergedInto\"\x1b\n" +
+	"mergedInto\"B\n" +
 	"\x05Merge\x12\x12\n" +
-	"\x04into\x18\x01 \x01(\fR\x04into\"\t\n" +
-	"\aUnmerge\"\x84\x02\n" +
+	"\x04into\x18\x01 \x01(\fR\x04into\x12%\n" +
+	"\x0emerged_contact\x18\x02 \x01(\fR\rmergedContact\"\t\n" +
+	"\aUnmerge\"\xac\x02\n" +
 	"\aMerging\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
@@ -16832,18 +17059,29 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bresolved\x18\xce\x13 \x01(\v2\x15.parley.conv.ResolvedR\bresolved\x12\x15\n" +
 	"\x05apart\x18\xf0\x15 \x01(\bR\x05apart\x12\x1a\n" +
 	"\bwrote_at\x18\xf1\x15 \x01(\x03R\awroteAt\x12$\n" +
-	"\rside_answered\x18\xf2\x15 \x01(\bR\fsideAnswered\"T\n" +
+	"\rside_answered\x18\xf2\x15 \x01(\bR\fsideAnswered\x12&\n" +
+	"\x0emerged_contact\x18\xf3\x15 \x01(\fR\rmergedContact\"T\n" +
 	"\bAudience\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
-	"\achannel\x18\x03 \x01(\fR\achannel\"\xc0\x01\n" +
+	"\achannel\x18\x03 \x01(\fR\achannel\"h\n" +
+	"\fMergeChanges\x12\x16\n" +
+	"\x06labels\x18\x01 \x03(\fR\x06labels\x12$\n" +
+	"\n" +
+	"attributes\x18\x02 \x03(\tB\x04\x80\xb5\x18\x01R\n" +
+	"attributes\x12\x1a\n" +
+	"\bawaiting\x18\x03 \x03(\x03R\bawaiting\"\x97\x01\n" +
+	"\x11StatusBeforeMerge\x12+\n" +
+	"\x06status\x18\x01 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x120\n" +
+	"\x06reason\x18\x02 \x01(\x0e2\x18.parley.conv.CloseReasonR\x06reason\x12#\n" +
+	"\rsnoozed_until\x18\x03 \x01(\x03R\fsnoozedUntil\"\xc0\x01\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
 	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\x12\x17\n" +
 	"\x06labels\x18\xf0\x15 \x03(\fR\x06labels\x125\n" +
 	"\n" +
 	"attributes\x18\xf1\x15 \x03(\v2\x14.parley.centre.ValueR\n" +
-	"attributes\"\xfc\x04\n" +
+	"attributes\"\x8e\x06\n" +
 	"\vMergeSource\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -16870,7 +17108,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"only_shown\x18\xf2\x15 \x01(\bR\tonlyShown\x12\x19\n" +
 	"\adeleted\x18\xf3\x15 \x01(\bR\adeleted\x12\x1d\n" +
-	"\tseparated\x18\xfa\x15 \x01(\bR\tseparated\"\xc2\x01\n" +
+	"\tseparated\x18\xfa\x15 \x01(\bR\tseparated\x124\n" +
+	"\achanges\x18\xfb\x15 \x01(\v2\x19.parley.conv.MergeChangesR\achanges\x12:\n" +
+	"\rreply_channel\x18\xfc\x15 \x01(\x0e2\x14.parley.conv.ChannelR\freplyChannel\x12\x1e\n" +
+	"\n" +
+	"chat_reply\x18\xfd\x15 \x01(\x04R\tchatReply\"\xc2\x01\n" +
 	"\x06Merged\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +
@@ -16890,7 +17132,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\treference\x18\x01 \x01(\v2\x13.parley.conv.PostedR\treference\x12\x1b\n" +
 	"\tcopied_to\x18\x02 \x01(\fR\bcopiedTo\x123\n" +
 	"\tquotation\x18\x03 \x01(\v2\x15.parley.conv.AdditionR\tquotation\x12\x1b\n" +
-	"\tquoted_in\x18\x04 \x01(\fR\bquotedIn\"\xa0\x01\n" +
+	"\tquoted_in\x18\x04 \x01(\fR\bquotedIn\"\xdc\x01\n" +
 	"\n" +
 	"MergedFrom\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
@@ -16899,7 +17141,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04kept\x18\xf0\x15 \x01(\bR\x04kept\x12\x11\n" +
 	"\x03seq\x18\xf1\x15 \x01(\x04R\x03seq\x12\x0f\n" +
 	"\x02at\x18\xf2\x15 \x01(\x03R\x02at\x12\x13\n" +
-	"\x04side\x18\xf3\x15 \x01(\bR\x04side\"\x92\x01\n" +
+	"\x04side\x18\xf3\x15 \x01(\bR\x04side\x12:\n" +
+	"\rreply_channel\x18\xf4\x15 \x01(\x0e2\x14.parley.conv.ChannelR\freplyChannel\"\x92\x01\n" +
 	"\aRelayed\x12,\n" +
 	"\x04note\x18\x01 \x01(\v2\x18.parley.conv.MessageCopyR\x04note\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x19\n" +
@@ -17204,7 +17447,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tcomplaint\x18\xe2\x12 \x01(\bR\tcomplaint\x12\x17\n" +
 	"\x06rating\x18\x86\x12 \x01(\bR\x06rating\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
-	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\xf6\x02\n" +
+	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\x9c\x03\n" +
 	"\x04Mail\x12)\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x15.parley.conv.MailKindR\x04kind\x12,\n" +
 	"\x05state\x18\x02 \x01(\x0e2\x16.parley.conv.MailStateR\x05state\x12\x14\n" +
@@ -17221,7 +17464,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x15\n" +
 	"\x05again\x18\x88\x04 \x01(\bR\x05again\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
-	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\xa7\x01\n" +
+	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\x12$\n" +
+	"\ranswers_email\x18\xe2\x12 \x01(\bR\fanswersEmail\"\xa7\x01\n" +
 	"\vReplyFailed\x12\x18\n" +
 	"\adeleted\x18\x01 \x01(\bR\adeleted\x12)\n" +
 	"\x10unanswered_since\x18\x02 \x01(\x03R\x0funansweredSince\x12\x1f\n" +
@@ -17542,7 +17786,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\x98\v\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xba\v\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -17586,7 +17830,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\treasoning\x18\x8c\x15 \x01(\v2\x1b.parley.conv.ModelReasoningR\treasoning\x12B\n" +
 	"\fverification\x18\xa9\x14 \x01(\v2\x1d.parley.conv.VerificationStepR\fverification\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\x124\n" +
-	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\"\x84\x02\n" +
+	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\x12 \n" +
+	"\vwants_email\x18\xf2\x15 \x01(\bR\n" +
+	"wantsEmail\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12%\n" +
@@ -17639,7 +17885,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x01r\x18\x04 \x01(\fR\x01r\x12\x1b\n" +
 	"\bunmerged\x18\xce\x13 \x01(\bR\bunmerged\x12\x13\n" +
 	"\x04late\x18\xec\x04 \x01(\bR\x04late\x12\x18\n" +
-	"\aundo_ms\x18\xcf\x13 \x01(\x03R\x06undoMs\"\x8e\x02\n" +
+	"\aundo_ms\x18\xcf\x13 \x01(\x03R\x06undoMs\"\xaf\x02\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
@@ -17651,7 +17897,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bunmerged\x18\xc4\x13 \x01(\bR\bunmerged\x12*\n" +
 	"\x10unanswered_since\x18\xc5\x13 \x01(\x03R\x0funansweredSince\x12\x1b\n" +
 	"\bresolved\x18\xb4\x01 \x01(\bR\bresolved\x12\x1c\n" +
-	"\tfollow_up\x18\xf8\x05 \x01(\bR\bfollowUp\"\xa7\x01\n" +
+	"\tfollow_up\x18\xf8\x05 \x01(\bR\bfollowUp\x12\x1f\n" +
+	"\n" +
+	"reversible\x18\xc6\x13 \x01(\bR\n" +
+	"reversible\"\xa7\x01\n" +
 	"\x06Closed\x120\n" +
 	"\x06reason\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x06reason\x12\"\n" +
 	"\fcontinues_in\x18\xc4\x13 \x01(\fR\vcontinuesIn\x12\x1a\n" +
@@ -17706,12 +17955,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x10ResolveScheduled\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12!\n" +
 	"\frequested_at\x18\x02 \x01(\x03R\vrequestedAt\"\x12\n" +
-	"\x10ResolveCancelled\"y\n" +
+	"\x10ResolveCancelled\"\x96\x01\n" +
 	"\tStatusSet\x12+\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\f\n" +
 	"\x01r\x18\x03 \x01(\fR\x01r\x12\x1b\n" +
-	"\binactive\x18\xb4\x06 \x01(\bR\binactive\")\n" +
+	"\binactive\x18\xb4\x06 \x01(\bR\binactive\x12\x1b\n" +
+	"\bunmerged\x18\xb5\x06 \x01(\bR\bunmerged\")\n" +
 	"\vPrioritySet\x12\x1a\n" +
 	"\bpriority\x18\x01 \x01(\x05R\bpriority\"U\n" +
 	"\rActionRefused\x12*\n" +
@@ -17884,7 +18134,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xc2\x1d\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xeb\x1e\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -18012,7 +18262,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
 	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\x126\n" +
 	"\n" +
-	"rule_state\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleStateR\truleState\"\xd8\x02\n" +
+	"rule_state\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleStateR\truleState\x12B\n" +
+	"\fbefore_merge\x18\x95\x15 \x01(\v2\x1e.parley.conv.StatusBeforeMergeR\vbeforeMerge\x12%\n" +
+	"\x0ewrote_by_email\x18\x96\x15 \x01(\bR\fwroteByEmail\x12<\n" +
+	"\remail_replies\x18\x97\x15 \x01(\v2\x16.parley.conv.MailRangeR\femailReplies\"\xd8\x02\n" +
 	"\n" +
 	"MailLedger\x12\x10\n" +
 	"\x03due\x18\x01 \x01(\x03R\x03due\x12\x18\n" +
@@ -18199,7 +18452,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 155)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 157)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -18246,479 +18499,488 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Unmerge)(nil),              // 42: parley.conv.Unmerge
 	(*Merging)(nil),              // 43: parley.conv.Merging
 	(*Audience)(nil),             // 44: parley.conv.Audience
-	(*AddSource)(nil),            // 45: parley.conv.AddSource
-	(*MergeSource)(nil),          // 46: parley.conv.MergeSource
-	(*Merged)(nil),               // 47: parley.conv.Merged
-	(*Relay)(nil),                // 48: parley.conv.Relay
-	(*Show)(nil),                 // 49: parley.conv.Show
-	(*MergedFrom)(nil),           // 50: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 51: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 52: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 53: parley.conv.Ticket
-	(*Live)(nil),                 // 54: parley.conv.Live
-	(*SetContact)(nil),           // 55: parley.conv.SetContact
-	(*Record)(nil),               // 56: parley.conv.Record
-	(*Post)(nil),                 // 57: parley.conv.Post
-	(*Addition)(nil),             // 58: parley.conv.Addition
-	(*Choice)(nil),               // 59: parley.conv.Choice
-	(*ArticleCard)(nil),          // 60: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 61: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 62: parley.conv.Receive
-	(*Delivery)(nil),             // 63: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 64: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 65: parley.conv.Resend
-	(*Messaging)(nil),            // 66: parley.conv.Messaging
-	(*MailPeople)(nil),           // 67: parley.conv.MailPeople
-	(*Side)(nil),                 // 68: parley.conv.Side
-	(*SideOrigin)(nil),           // 69: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 70: parley.conv.SideThread
-	(*SidePost)(nil),             // 71: parley.conv.SidePost
-	(*SideReply)(nil),            // 72: parley.conv.SideReply
-	(*SideTicket)(nil),           // 73: parley.conv.SideTicket
-	(*Forward)(nil),              // 74: parley.conv.Forward
-	(*PostWithActions)(nil),      // 75: parley.conv.PostWithActions
-	(*Offer)(nil),                // 76: parley.conv.Offer
-	(*Accept)(nil),               // 77: parley.conv.Accept
-	(*Decline)(nil),              // 78: parley.conv.Decline
-	(*Holds)(nil),                // 79: parley.conv.Holds
-	(*Withdraw)(nil),             // 80: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 81: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 82: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 83: parley.conv.Reroute
-	(*Resolve)(nil),              // 84: parley.conv.Resolve
-	(*Reopen)(nil),               // 85: parley.conv.Reopen
-	(*End)(nil),                  // 86: parley.conv.End
-	(*Delete)(nil),               // 87: parley.conv.Delete
-	(*Restore)(nil),              // 88: parley.conv.Restore
-	(*Erase)(nil),                // 89: parley.conv.Erase
-	(*EraseOutdated)(nil),        // 90: parley.conv.EraseOutdated
-	(*Assign)(nil),               // 91: parley.conv.Assign
-	(*Unassign)(nil),             // 92: parley.conv.Unassign
-	(*Transfer)(nil),             // 93: parley.conv.Transfer
-	(*HandOver)(nil),             // 94: parley.conv.HandOver
-	(*Invite)(nil),               // 95: parley.conv.Invite
-	(*Leave)(nil),                // 96: parley.conv.Leave
-	(*SetStatus)(nil),            // 97: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 98: parley.conv.SetPriority
-	(*Skills)(nil),               // 99: parley.conv.Skills
-	(*Mute)(nil),                 // 100: parley.conv.Mute
-	(*Transcript)(nil),           // 101: parley.conv.Transcript
-	(*SendMail)(nil),             // 102: parley.conv.SendMail
-	(*Announce)(nil),             // 103: parley.conv.Announce
-	(*MailFailed)(nil),           // 104: parley.conv.MailFailed
-	(*Mail)(nil),                 // 105: parley.conv.Mail
-	(*ReplyFailed)(nil),          // 106: parley.conv.ReplyFailed
-	(*Banned)(nil),               // 107: parley.conv.Banned
-	(*Rate)(nil),                 // 108: parley.conv.Rate
-	(*Connected)(nil),            // 109: parley.conv.Connected
-	(*Disconnected)(nil),         // 110: parley.conv.Disconnected
-	(*Reply)(nil),                // 111: parley.conv.Reply
-	(*Event)(nil),                // 112: parley.conv.Event
-	(*BotAssigned)(nil),          // 113: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 114: parley.conv.HandedOver
-	(*BotState)(nil),             // 115: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 116: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 117: parley.conv.ToolStep
-	(*SentChange)(nil),           // 118: parley.conv.SentChange
-	(*ModelReasoning)(nil),       // 119: parley.conv.ModelReasoning
-	(*ToolCall)(nil),             // 120: parley.conv.ToolCall
-	(*CallTool)(nil),             // 121: parley.conv.CallTool
-	(*ToolResult)(nil),           // 122: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 123: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 124: parley.conv.Verify
-	(*VerificationStep)(nil),     // 125: parley.conv.VerificationStep
-	(*Verification)(nil),         // 126: parley.conv.Verification
-	(*RuleTimer)(nil),            // 127: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 128: parley.conv.RuleActed
-	(*RuleState)(nil),            // 129: parley.conv.RuleState
-	(*Clock)(nil),                // 130: parley.conv.Clock
-	(*Targets)(nil),              // 131: parley.conv.Targets
-	(*TargetsSet)(nil),           // 132: parley.conv.TargetsSet
-	(*Started)(nil),              // 133: parley.conv.Started
-	(*KindSet)(nil),              // 134: parley.conv.KindSet
-	(*Unattended)(nil),           // 135: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 136: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 137: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 138: parley.conv.Posted
-	(*Queued)(nil),               // 139: parley.conv.Queued
-	(*Overflow)(nil),             // 140: parley.conv.Overflow
-	(*Offered)(nil),              // 141: parley.conv.Offered
-	(*OfferEnded)(nil),           // 142: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 143: parley.conv.Assigned
-	(*Seeking)(nil),              // 144: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 145: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 146: parley.conv.Resolved
-	(*Reopened)(nil),             // 147: parley.conv.Reopened
-	(*Closed)(nil),               // 148: parley.conv.Closed
-	(*Unassigned)(nil),           // 149: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 150: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 151: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 152: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 153: parley.conv.Rated
-	(*RatingRequest)(nil),        // 154: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 155: parley.conv.RatingState
-	(*NotHeld)(nil),              // 156: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 157: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 158: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 159: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 160: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 161: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 162: parley.conv.ActionRefused
-	(*Muted)(nil),                // 163: parley.conv.Muted
-	(*MessageRef)(nil),           // 164: parley.conv.MessageRef
-	(*Redaction)(nil),            // 165: parley.conv.Redaction
-	(*TextRange)(nil),            // 166: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 167: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 168: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 169: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 170: parley.conv.MailPlanned
-	(*Joined)(nil),               // 171: parley.conv.Joined
-	(*Left)(nil),                 // 172: parley.conv.Left
-	(*Transferred)(nil),          // 173: parley.conv.Transferred
-	(*Marks)(nil),                // 174: parley.conv.Marks
-	(*Mark)(nil),                 // 175: parley.conv.Mark
-	(*View)(nil),                 // 176: parley.conv.View
-	(*State)(nil),                // 177: parley.conv.State
-	(*MailLedger)(nil),           // 178: parley.conv.MailLedger
-	(*MailRange)(nil),            // 179: parley.conv.MailRange
-	nil,                          // 180: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 181: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 182: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 183: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 184: parley.event.Actor
-	(*centre.Value)(nil),         // 185: parley.centre.Value
-	(centre.Style)(0),            // 186: parley.centre.Style
-	(*act.Action)(nil),           // 187: parley.act.Action
+	(*MergeChanges)(nil),         // 45: parley.conv.MergeChanges
+	(*StatusBeforeMerge)(nil),    // 46: parley.conv.StatusBeforeMerge
+	(*AddSource)(nil),            // 47: parley.conv.AddSource
+	(*MergeSource)(nil),          // 48: parley.conv.MergeSource
+	(*Merged)(nil),               // 49: parley.conv.Merged
+	(*Relay)(nil),                // 50: parley.conv.Relay
+	(*Show)(nil),                 // 51: parley.conv.Show
+	(*MergedFrom)(nil),           // 52: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 53: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 54: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 55: parley.conv.Ticket
+	(*Live)(nil),                 // 56: parley.conv.Live
+	(*SetContact)(nil),           // 57: parley.conv.SetContact
+	(*Record)(nil),               // 58: parley.conv.Record
+	(*Post)(nil),                 // 59: parley.conv.Post
+	(*Addition)(nil),             // 60: parley.conv.Addition
+	(*Choice)(nil),               // 61: parley.conv.Choice
+	(*ArticleCard)(nil),          // 62: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 63: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 64: parley.conv.Receive
+	(*Delivery)(nil),             // 65: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 66: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 67: parley.conv.Resend
+	(*Messaging)(nil),            // 68: parley.conv.Messaging
+	(*MailPeople)(nil),           // 69: parley.conv.MailPeople
+	(*Side)(nil),                 // 70: parley.conv.Side
+	(*SideOrigin)(nil),           // 71: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 72: parley.conv.SideThread
+	(*SidePost)(nil),             // 73: parley.conv.SidePost
+	(*SideReply)(nil),            // 74: parley.conv.SideReply
+	(*SideTicket)(nil),           // 75: parley.conv.SideTicket
+	(*Forward)(nil),              // 76: parley.conv.Forward
+	(*PostWithActions)(nil),      // 77: parley.conv.PostWithActions
+	(*Offer)(nil),                // 78: parley.conv.Offer
+	(*Accept)(nil),               // 79: parley.conv.Accept
+	(*Decline)(nil),              // 80: parley.conv.Decline
+	(*Holds)(nil),                // 81: parley.conv.Holds
+	(*Withdraw)(nil),             // 82: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 83: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 84: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 85: parley.conv.Reroute
+	(*Resolve)(nil),              // 86: parley.conv.Resolve
+	(*Reopen)(nil),               // 87: parley.conv.Reopen
+	(*End)(nil),                  // 88: parley.conv.End
+	(*Delete)(nil),               // 89: parley.conv.Delete
+	(*Restore)(nil),              // 90: parley.conv.Restore
+	(*Erase)(nil),                // 91: parley.conv.Erase
+	(*EraseOutdated)(nil),        // 92: parley.conv.EraseOutdated
+	(*Assign)(nil),               // 93: parley.conv.Assign
+	(*Unassign)(nil),             // 94: parley.conv.Unassign
+	(*Transfer)(nil),             // 95: parley.conv.Transfer
+	(*HandOver)(nil),             // 96: parley.conv.HandOver
+	(*Invite)(nil),               // 97: parley.conv.Invite
+	(*Leave)(nil),                // 98: parley.conv.Leave
+	(*SetStatus)(nil),            // 99: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 100: parley.conv.SetPriority
+	(*Skills)(nil),               // 101: parley.conv.Skills
+	(*Mute)(nil),                 // 102: parley.conv.Mute
+	(*Transcript)(nil),           // 103: parley.conv.Transcript
+	(*SendMail)(nil),             // 104: parley.conv.SendMail
+	(*Announce)(nil),             // 105: parley.conv.Announce
+	(*MailFailed)(nil),           // 106: parley.conv.MailFailed
+	(*Mail)(nil),                 // 107: parley.conv.Mail
+	(*ReplyFailed)(nil),          // 108: parley.conv.ReplyFailed
+	(*Banned)(nil),               // 109: parley.conv.Banned
+	(*Rate)(nil),                 // 110: parley.conv.Rate
+	(*Connected)(nil),            // 111: parley.conv.Connected
+	(*Disconnected)(nil),         // 112: parley.conv.Disconnected
+	(*Reply)(nil),                // 113: parley.conv.Reply
+	(*Event)(nil),                // 114: parley.conv.Event
+	(*BotAssigned)(nil),          // 115: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 116: parley.conv.HandedOver
+	(*BotState)(nil),             // 117: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 118: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 119: parley.conv.ToolStep
+	(*SentChange)(nil),           // 120: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 121: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 122: parley.conv.ToolCall
+	(*CallTool)(nil),             // 123: parley.conv.CallTool
+	(*ToolResult)(nil),           // 124: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 125: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 126: parley.conv.Verify
+	(*VerificationStep)(nil),     // 127: parley.conv.VerificationStep
+	(*Verification)(nil),         // 128: parley.conv.Verification
+	(*RuleTimer)(nil),            // 129: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 130: parley.conv.RuleActed
+	(*RuleState)(nil),            // 131: parley.conv.RuleState
+	(*Clock)(nil),                // 132: parley.conv.Clock
+	(*Targets)(nil),              // 133: parley.conv.Targets
+	(*TargetsSet)(nil),           // 134: parley.conv.TargetsSet
+	(*Started)(nil),              // 135: parley.conv.Started
+	(*KindSet)(nil),              // 136: parley.conv.KindSet
+	(*Unattended)(nil),           // 137: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 138: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 139: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 140: parley.conv.Posted
+	(*Queued)(nil),               // 141: parley.conv.Queued
+	(*Overflow)(nil),             // 142: parley.conv.Overflow
+	(*Offered)(nil),              // 143: parley.conv.Offered
+	(*OfferEnded)(nil),           // 144: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 145: parley.conv.Assigned
+	(*Seeking)(nil),              // 146: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 147: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 148: parley.conv.Resolved
+	(*Reopened)(nil),             // 149: parley.conv.Reopened
+	(*Closed)(nil),               // 150: parley.conv.Closed
+	(*Unassigned)(nil),           // 151: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 152: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 153: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 154: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 155: parley.conv.Rated
+	(*RatingRequest)(nil),        // 156: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 157: parley.conv.RatingState
+	(*NotHeld)(nil),              // 158: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 159: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 160: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 161: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 162: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 163: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 164: parley.conv.ActionRefused
+	(*Muted)(nil),                // 165: parley.conv.Muted
+	(*MessageRef)(nil),           // 166: parley.conv.MessageRef
+	(*Redaction)(nil),            // 167: parley.conv.Redaction
+	(*TextRange)(nil),            // 168: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 169: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 170: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 171: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 172: parley.conv.MailPlanned
+	(*Joined)(nil),               // 173: parley.conv.Joined
+	(*Left)(nil),                 // 174: parley.conv.Left
+	(*Transferred)(nil),          // 175: parley.conv.Transferred
+	(*Marks)(nil),                // 176: parley.conv.Marks
+	(*Mark)(nil),                 // 177: parley.conv.Mark
+	(*View)(nil),                 // 178: parley.conv.View
+	(*State)(nil),                // 179: parley.conv.State
+	(*MailLedger)(nil),           // 180: parley.conv.MailLedger
+	(*MailRange)(nil),            // 181: parley.conv.MailRange
+	nil,                          // 182: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 183: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 184: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 185: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 186: parley.event.Actor
+	(*centre.Value)(nil),         // 187: parley.centre.Value
+	(centre.Style)(0),            // 188: parley.centre.Style
+	(*act.Action)(nil),           // 189: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	181, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	183, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	29,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	36,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	31,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	57,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	76,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	77,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	78,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	79,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	80,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	81,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	84,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	85,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	86,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	91,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	92,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	108, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	154, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	109, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	110, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	82,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	83,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	182, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	183, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	93,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	94,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	121, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	124, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	123, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
-	97,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	98,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	75,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	99,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	100, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	95,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	96,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	55,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	164, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	165, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	107, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	53,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	101, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	104, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	102, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	71,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	72,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	73,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	103, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	62,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	64,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	65,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	59,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	78,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	79,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	80,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	81,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	82,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	83,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	86,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	87,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	88,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	93,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	94,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	110, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	156, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	111, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	112, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	84,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	85,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	184, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	185, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	95,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	96,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	123, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	126, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	125, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	99,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	100, // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	77,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	101, // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	102, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	97,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	98,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	57,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	166, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	167, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	109, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	55,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	103, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	106, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	104, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	73,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	74,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	75,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	105, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	64,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	66,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	67,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
 	27,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
 	40,  // 52: parley.conv.Command.link:type_name -> parley.conv.Link
 	38,  // 53: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	87,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	88,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	54,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
+	89,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	90,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	56,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
 	41,  // 57: parley.conv.Command.merge:type_name -> parley.conv.Merge
 	42,  // 58: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
-	45,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
-	46,  // 60: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
-	46,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
-	46,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
-	48,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	51,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
-	49,  // 65: parley.conv.Command.show:type_name -> parley.conv.Show
-	89,  // 66: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	90,  // 67: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
+	47,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	48,  // 60: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	48,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	48,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	50,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	53,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	51,  // 65: parley.conv.Command.show:type_name -> parley.conv.Show
+	91,  // 66: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	92,  // 67: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
 	37,  // 68: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	35,  // 69: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	133, // 70: parley.conv.Import.started:type_name -> parley.conv.Started
+	135, // 70: parley.conv.Import.started:type_name -> parley.conv.Started
 	32,  // 71: parley.conv.Import.events:type_name -> parley.conv.PastEvent
 	33,  // 72: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	47,  // 73: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	184, // 74: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	112, // 75: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	185, // 76: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	153, // 77: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	181, // 78: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	186, // 79: parley.conv.Start.style:type_name -> parley.centre.Style
-	57,  // 80: parley.conv.Start.message:type_name -> parley.conv.Post
-	185, // 81: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	49,  // 73: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	186, // 74: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	114, // 75: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	187, // 76: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	155, // 77: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	183, // 78: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	188, // 79: parley.conv.Start.style:type_name -> parley.centre.Style
+	59,  // 80: parley.conv.Start.message:type_name -> parley.conv.Post
+	187, // 81: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 82: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	39,  // 83: parley.conv.Start.created:type_name -> parley.conv.Creation
-	185, // 84: parley.conv.Start.form:type_name -> parley.centre.Value
-	185, // 85: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	185, // 86: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	187, // 84: parley.conv.Start.form:type_name -> parley.centre.Value
+	187, // 85: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	187, // 86: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 87: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
 	40,  // 88: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 89: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 90: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 91: parley.conv.Link.status:type_name -> parley.conv.Status
-	160, // 92: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	146, // 93: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	46,  // 94: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	44,  // 95: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	185, // 96: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
-	130, // 97: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	130, // 98: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	46,  // 99: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	57,  // 100: parley.conv.Relay.message:type_name -> parley.conv.Post
-	50,  // 101: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	44,  // 102: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	138, // 103: parley.conv.Show.reference:type_name -> parley.conv.Posted
-	58,  // 104: parley.conv.Show.quotation:type_name -> parley.conv.Addition
-	52,  // 105: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	57,  // 106: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	185, // 107: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	185, // 108: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	56,  // 109: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	56,  // 110: parley.conv.SetContact.taken:type_name -> parley.conv.Record
-	26,  // 111: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	59,  // 112: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	60,  // 113: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	50,  // 114: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	61,  // 115: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	67,  // 116: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	74,  // 117: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	58,  // 118: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	20,  // 119: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	57,  // 120: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 121: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	63,  // 122: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	61,  // 123: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	63,  // 124: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	69,  // 125: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	52,  // 126: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	52,  // 127: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	21,  // 128: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	69,  // 129: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	57,  // 130: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	52,  // 131: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	69,  // 132: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	57,  // 133: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	70,  // 134: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	57,  // 135: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	187, // 136: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	162, // 137: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 138: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	185, // 139: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
-	185, // 140: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
-	0,   // 141: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	181, // 142: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 143: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 144: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	179, // 145: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
-	187, // 146: parley.conv.Reply.action:type_name -> parley.act.Action
-	46,  // 147: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	133, // 148: parley.conv.Event.started:type_name -> parley.conv.Started
-	138, // 149: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	143, // 150: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	149, // 151: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	113, // 152: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	114, // 153: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	146, // 154: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	147, // 155: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	148, // 156: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	153, // 157: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	154, // 158: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	139, // 159: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	141, // 160: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	142, // 161: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	144, // 162: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	145, // 163: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	150, // 164: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	151, // 165: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	152, // 166: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	55,  // 167: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	157, // 168: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	158, // 169: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	159, // 170: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	182, // 171: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	183, // 172: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	160, // 173: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	161, // 174: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	99,  // 175: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	162, // 176: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	128, // 177: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	127, // 178: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	37,  // 179: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	132, // 180: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	164, // 181: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	165, // 182: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	163, // 183: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	87,  // 184: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	88,  // 185: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	89,  // 186: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	168, // 187: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	135, // 188: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	169, // 189: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	171, // 190: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	172, // 191: parley.conv.Event.left:type_name -> parley.conv.Left
-	173, // 192: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	47,  // 193: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 194: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	107, // 195: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	134, // 196: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	170, // 197: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	105, // 198: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	106, // 199: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
-	63,  // 200: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 201: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 202: parley.conv.Event.linked:type_name -> parley.conv.Link
-	156, // 203: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	167, // 204: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	137, // 205: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	136, // 206: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 207: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 208: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	46,  // 209: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	51,  // 210: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	13,  // 211: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 212: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	116, // 213: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	117, // 214: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 215: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 216: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 217: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	119, // 218: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 219: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 220: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 221: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	127, // 222: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	185, // 223: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 224: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 225: parley.conv.Clock.result:type_name -> parley.conv.Result
-	130, // 226: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	130, // 227: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	131, // 228: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	130, // 229: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	186, // 230: parley.conv.Started.style:type_name -> parley.centre.Style
-	155, // 231: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 232: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 233: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 234: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 235: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 236: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	186, // 237: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 238: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	59,  // 239: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	60,  // 240: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	50,  // 241: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	52,  // 242: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	61,  // 243: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	67,  // 244: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	68,  // 245: parley.conv.Posted.side:type_name -> parley.conv.Side
-	117, // 246: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	119, // 247: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	125, // 248: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	58,  // 249: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 250: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	140, // 251: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 252: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 253: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 254: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 255: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 256: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 257: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 258: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	154, // 259: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 260: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	187, // 261: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	164, // 262: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	166, // 263: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 264: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 265: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 266: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	180, // 267: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	186, // 268: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 269: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 270: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 271: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 272: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	46,  // 273: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 274: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 275: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	138, // 276: parley.conv.View.last:type_name -> parley.conv.Posted
-	155, // 277: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 278: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 279: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 280: parley.conv.View.rank:type_name -> parley.conv.Rank
-	174, // 281: parley.conv.View.marks:type_name -> parley.conv.Marks
-	185, // 282: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 283: parley.conv.View.channel:type_name -> parley.conv.Channel
-	66,  // 284: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	115, // 285: parley.conv.View.bot:type_name -> parley.conv.BotState
-	120, // 286: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	118, // 287: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	126, // 288: parley.conv.View.verification:type_name -> parley.conv.Verification
-	168, // 289: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	56,  // 290: parley.conv.View.record:type_name -> parley.conv.Record
-	70,  // 291: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	131, // 292: parley.conv.View.targets:type_name -> parley.conv.Targets
-	186, // 293: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 294: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 295: parley.conv.State.links:type_name -> parley.conv.Link
-	46,  // 296: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 297: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 298: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 299: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 300: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 301: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 302: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 303: parley.conv.State.rank:type_name -> parley.conv.Rank
-	144, // 304: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	155, // 305: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	138, // 306: parley.conv.State.last:type_name -> parley.conv.Posted
-	185, // 307: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 308: parley.conv.State.channel:type_name -> parley.conv.Channel
-	66,  // 309: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	115, // 310: parley.conv.State.bot:type_name -> parley.conv.BotState
-	120, // 311: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	118, // 312: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	126, // 313: parley.conv.State.verification:type_name -> parley.conv.Verification
-	168, // 314: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	56,  // 315: parley.conv.State.record:type_name -> parley.conv.Record
-	178, // 316: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	70,  // 317: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 318: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	131, // 319: parley.conv.State.targets:type_name -> parley.conv.Targets
-	129, // 320: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	179, // 321: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	175, // 322: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	323, // [323:323] is the sub-list for method output_type
-	323, // [323:323] is the sub-list for method input_type
-	323, // [323:323] is the sub-list for extension type_name
-	323, // [323:323] is the sub-list for extension extendee
-	0,   // [0:323] is the sub-list for field type_name
+	162, // 92: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	148, // 93: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	0,   // 94: parley.conv.StatusBeforeMerge.status:type_name -> parley.conv.Status
+	3,   // 95: parley.conv.StatusBeforeMerge.reason:type_name -> parley.conv.CloseReason
+	48,  // 96: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	44,  // 97: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	187, // 98: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
+	132, // 99: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	132, // 100: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	45,  // 101: parley.conv.MergeSource.changes:type_name -> parley.conv.MergeChanges
+	5,   // 102: parley.conv.MergeSource.reply_channel:type_name -> parley.conv.Channel
+	48,  // 103: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	59,  // 104: parley.conv.Relay.message:type_name -> parley.conv.Post
+	52,  // 105: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	44,  // 106: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	140, // 107: parley.conv.Show.reference:type_name -> parley.conv.Posted
+	60,  // 108: parley.conv.Show.quotation:type_name -> parley.conv.Addition
+	5,   // 109: parley.conv.MergedFrom.reply_channel:type_name -> parley.conv.Channel
+	54,  // 110: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	59,  // 111: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	187, // 112: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	187, // 113: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	58,  // 114: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	58,  // 115: parley.conv.SetContact.taken:type_name -> parley.conv.Record
+	26,  // 116: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	61,  // 117: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	62,  // 118: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	52,  // 119: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	63,  // 120: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	69,  // 121: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	76,  // 122: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	60,  // 123: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	20,  // 124: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	59,  // 125: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 126: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	65,  // 127: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	63,  // 128: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	65,  // 129: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	71,  // 130: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	54,  // 131: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	54,  // 132: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	21,  // 133: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	71,  // 134: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	59,  // 135: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	54,  // 136: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	71,  // 137: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	59,  // 138: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	72,  // 139: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	59,  // 140: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	189, // 141: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	164, // 142: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 143: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	187, // 144: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
+	187, // 145: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
+	0,   // 146: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	183, // 147: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 148: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 149: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	181, // 150: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
+	189, // 151: parley.conv.Reply.action:type_name -> parley.act.Action
+	48,  // 152: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	135, // 153: parley.conv.Event.started:type_name -> parley.conv.Started
+	140, // 154: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	145, // 155: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	151, // 156: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	115, // 157: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	116, // 158: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	148, // 159: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	149, // 160: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	150, // 161: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	155, // 162: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	156, // 163: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	141, // 164: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	143, // 165: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	144, // 166: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	146, // 167: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	147, // 168: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	152, // 169: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	153, // 170: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	154, // 171: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	57,  // 172: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	159, // 173: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	160, // 174: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	161, // 175: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	184, // 176: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	185, // 177: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	162, // 178: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	163, // 179: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	101, // 180: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	164, // 181: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	130, // 182: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	129, // 183: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	37,  // 184: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	134, // 185: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	166, // 186: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	167, // 187: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	165, // 188: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	89,  // 189: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	90,  // 190: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	91,  // 191: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	170, // 192: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	137, // 193: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	171, // 194: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	173, // 195: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	174, // 196: parley.conv.Event.left:type_name -> parley.conv.Left
+	175, // 197: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	49,  // 198: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	49,  // 199: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	109, // 200: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	136, // 201: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	172, // 202: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	107, // 203: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	108, // 204: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
+	65,  // 205: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 206: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 207: parley.conv.Event.linked:type_name -> parley.conv.Link
+	158, // 208: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	169, // 209: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	139, // 210: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	138, // 211: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 212: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 213: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	48,  // 214: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	53,  // 215: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	13,  // 216: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 217: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	118, // 218: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	119, // 219: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 220: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 221: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 222: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	121, // 223: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 224: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 225: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 226: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	129, // 227: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	187, // 228: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 229: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 230: parley.conv.Clock.result:type_name -> parley.conv.Result
+	132, // 231: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	132, // 232: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	133, // 233: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	132, // 234: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	188, // 235: parley.conv.Started.style:type_name -> parley.centre.Style
+	157, // 236: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 237: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 238: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 239: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 240: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 241: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	188, // 242: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 243: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	61,  // 244: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	62,  // 245: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	52,  // 246: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	54,  // 247: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	63,  // 248: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	69,  // 249: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	70,  // 250: parley.conv.Posted.side:type_name -> parley.conv.Side
+	119, // 251: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	121, // 252: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	127, // 253: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	60,  // 254: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 255: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	142, // 256: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 257: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 258: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 259: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 260: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 261: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 262: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 263: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	156, // 264: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 265: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	189, // 266: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	166, // 267: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	168, // 268: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 269: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 270: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 271: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	182, // 272: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	188, // 273: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 274: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 275: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 276: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 277: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	48,  // 278: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 279: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 280: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	140, // 281: parley.conv.View.last:type_name -> parley.conv.Posted
+	157, // 282: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 283: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 284: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 285: parley.conv.View.rank:type_name -> parley.conv.Rank
+	176, // 286: parley.conv.View.marks:type_name -> parley.conv.Marks
+	187, // 287: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 288: parley.conv.View.channel:type_name -> parley.conv.Channel
+	68,  // 289: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	117, // 290: parley.conv.View.bot:type_name -> parley.conv.BotState
+	122, // 291: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	120, // 292: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	128, // 293: parley.conv.View.verification:type_name -> parley.conv.Verification
+	170, // 294: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	58,  // 295: parley.conv.View.record:type_name -> parley.conv.Record
+	72,  // 296: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	133, // 297: parley.conv.View.targets:type_name -> parley.conv.Targets
+	188, // 298: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 299: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 300: parley.conv.State.links:type_name -> parley.conv.Link
+	48,  // 301: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 302: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 303: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 304: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 305: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 306: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 307: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 308: parley.conv.State.rank:type_name -> parley.conv.Rank
+	146, // 309: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	157, // 310: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	140, // 311: parley.conv.State.last:type_name -> parley.conv.Posted
+	187, // 312: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 313: parley.conv.State.channel:type_name -> parley.conv.Channel
+	68,  // 314: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	117, // 315: parley.conv.State.bot:type_name -> parley.conv.BotState
+	122, // 316: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	120, // 317: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	128, // 318: parley.conv.State.verification:type_name -> parley.conv.Verification
+	170, // 319: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	58,  // 320: parley.conv.State.record:type_name -> parley.conv.Record
+	180, // 321: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	72,  // 322: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 323: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	133, // 324: parley.conv.State.targets:type_name -> parley.conv.Targets
+	131, // 325: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	46,  // 326: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
+	181, // 327: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
+	181, // 328: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	177, // 329: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	330, // [330:330] is the sub-list for method output_type
+	330, // [330:330] is the sub-list for method input_type
+	330, // [330:330] is the sub-list for extension type_name
+	330, // [330:330] is the sub-list for extension extendee
+	0,   // [0:330] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -18796,7 +19058,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_EraseOutdated)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[86].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[88].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Assigned)(nil),
@@ -18867,7 +19129,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      26,
-			NumMessages:   155,
+			NumMessages:   157,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3156,6 +3156,7 @@ type Updated struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Email         string                 `protobuf:"bytes,2,opt,name=email,proto3" json:"email,omitempty"`
+	Confirms      bool                   `protobuf:"varint,3,opt,name=confirms,proto3" json:"confirms,omitempty"` // the values came from a merged record, and the customer has now given them too. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3202,6 +3203,13 @@ func (x *Updated) GetEmail() string {
 		return x.Email
 	}
 	return ""
+}
+
+func (x *Updated) GetConfirms() bool {
+	if x != nil {
+		return x.Confirms
+	}
+	return false
 }
 
 type MaybeSame struct {
@@ -4020,10 +4028,11 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"P\n" +
 	"\x11ConversationEnded\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x17\n" +
-	"\x06merged\x18\xc4\x13 \x01(\bR\x06merged\"?\n" +
+	"\x06merged\x18\xc4\x13 \x01(\bR\x06merged\"[\n" +
 	"\aUpdated\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
-	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"'\n" +
+	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1a\n" +
+	"\bconfirms\x18\x03 \x01(\bR\bconfirms\"'\n" +
 	"\tMaybeSame\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"\x91\x01\n" +
 	"\x04Line\x12\"\n" +

@@ -10068,6 +10068,8 @@ export interface components {
             merged_from?: number;
             /** @description its id. An imported message has only this */
             merged_from_conv?: string;
+            /** @description of a note that shows the message of a merged conversation: the one in merged through which it has come. The note has no content while that merge is undone */
+            merged_through?: string;
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
             notice?: boolean;
@@ -11524,6 +11526,8 @@ export interface components {
             conv: string;
             /** @description the target: another conversation of the same customer that is not closed */
             into: string;
+            /** @description the record of one of the two customers, if merge_contacts has merged it into the other for this merge. An undo then separates the records too. It needs contact.edit */
+            merged_contact?: string;
         };
         MergedBody: {
             /** @description the source */
@@ -11547,6 +11551,11 @@ export interface components {
              * @description left out: the merge can no longer be undone
              */
             undo_until?: number;
+        };
+        MergedContacts: {
+            contact: string;
+            /** @description the record that was merged into it */
+            from: string;
         };
         MergedConversation: {
             conv: string;
@@ -11583,6 +11592,8 @@ export interface components {
             merged_from?: number;
             /** @description its id. An imported message has only this */
             merged_from_conv?: string;
+            /** @description of a note that shows the message of a merged conversation: the one in merged through which it has come. The note has no content while that merge is undone */
+            merged_through?: string;
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
             notice?: boolean;
@@ -15849,6 +15860,10 @@ export interface components {
         Unban: {
             ban?: string;
             contact?: string;
+        };
+        UnmergeOK: {
+            /** @description the records of the two customers, if they were merged apart from the conversations and so stay merged */
+            still_merged?: components["schemas"]["MergedContacts"];
         };
         UnseenQueuesOK: {
             /** @description part of the cluster did not answer, so queues may be missing */
@@ -22664,7 +22679,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Empty"];
+                    "application/json": components["schemas"]["UnmergeOK"];
                 };
             };
             default: components["responses"]["Failure"];
