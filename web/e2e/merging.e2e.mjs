@@ -84,6 +84,8 @@ test('ci: the chat goes on after an undo', async () => {
 
 test('ci: the agent of the target is told of a colleague’s merge', async () => {
   await marta.box.fill('Half a sentence');
+  // The undo has separated the records too.
+  await admin.call('merge_contacts', { contact: first.contact, with: second.contact });
   await admin.call('merge_conversations', { conv: second.conv, into: first.conv });
   await marta.page
     .getByRole('link', { name: /^Waiting for you/ })

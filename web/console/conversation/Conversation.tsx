@@ -3,6 +3,7 @@ import { type DragEvent, memo, Suspense, useEffect, useRef, useState } from 'rea
 import { t } from '../i18n';
 import { mine, resolved, takesPart, ticketsToPick } from '../lists/groups';
 import { MergedBanner } from '../merging/lazyMerging';
+import { useMergedDrafts } from '../merging/useMergedDrafts';
 import { useLive, useLiveState } from '../session/context';
 import { allows } from '../session/role';
 import { Strips } from '../shell/Strips';
@@ -42,6 +43,7 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
   const replies = (own || partakes || accepting) && allows('conversation.reply');
   const composer = useRef<ComposerHandle>(null);
   const [over, setOver] = useState(0);
+  useMergedDrafts(row);
 
   // The server sends the events of conversations that are not the agent's own only while they are followed.
   useEffect(

@@ -14,7 +14,7 @@ export function UndoButton({ source, target }: { source: Row; target: Row }) {
   if (!allowsCommand('merge') || !mergeable(target) || source.deleted_at) return null;
   const undo = () => {
     setBusy(true);
-    void undoMerge(live, source).finally(() => {
+    void undoMerge(live, source, target).finally(() => {
       setBusy(false);
       restoreFocus(); // the button disappears with the merge
     });

@@ -48,7 +48,7 @@ function hasThread(row: Row, now: number): boolean {
 export const lostCopies = ({ source, target }: Direction): string[] =>
   (source.copies ?? []).filter((address) => !target.copies?.includes(address));
 
-/** Whether a merge reopens its target. An undo does not reverse that. */
+/** Whether a merge reopens its target. */
 export function reopensTarget({ source, target }: Direction): boolean {
   if (ended(source)) return false;
   return ended(target) || (parked(target) && Boolean(source.unanswered_since));

@@ -16,8 +16,14 @@ export type Message = EventOf<'message'>;
  */
 export function forwardable(events: readonly Event[], source?: Row): Message[] {
   const undone = events.findLast((e) => e.ev === 'unmerged')?.seq ?? 0;
+  // A page keeps the content that it got before the undo.
+  const hasLeft = ({ body }: Message) =>
+    body.merged_through !== undefined &&
+    events.findLast((e) => (e.ev === 'merged' || e.ev === 'unmerged') && e.body.conv === body.merged_through)?.ev ===
+      'unmerged';
   return messages(source ? withoutCopies(events, source) : events)
     .filter(({ body }) => !body.to && !body.tool && !isWithheld(body))
+    .filter((m) => !hasLeft(m))
     .map((m) => (m.body.note && m.seq < undone ? { ...m, body: { ...m.body, merged_from_conv: undefined } } : m));
 }
 

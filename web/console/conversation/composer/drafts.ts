@@ -1,4 +1,5 @@
 import type { Action, Named, Store } from '@parley/client';
+import { type DraftPart, PARAGRAPH, splitDraft } from '../../merging/draftParts';
 
 export type Mode = 'reply' | 'note';
 
@@ -9,9 +10,10 @@ export type SideSlot = `side.${string}`;
  * A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, and `actions` are those that
  * are sent with a text, both as JSON. `answer` is the canned response that a text comes from. `original` is what the
  * reply was before it was translated, `copies` has its fields Cc and Bcc as JSON, and `toAll` the choice whether it goes
- * to the people in copy.
+ * to the people in copy. `parts` says what was written for merged conversations, as JSON.
  */
-type Kind = Mode | SideSlot | 'copies' | 'toAll' | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
+type Kind =
+  Mode | SideSlot | 'copies' | 'toAll' | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer' | 'parts'}`;
 
 /** The fields of an open conversation, whose texts are newer than the stored ones. */
 interface Editor {
@@ -26,6 +28,7 @@ export class Drafts {
   #erased = new Set<string>();
   #fields = new Map<string, (text: string, separator: string) => void>();
   #editors = new Map<string, Editor>();
+  #answeredSources = new Map<string, () => string | undefined>();
 
   constructor(store: Store, agent: string) {
     this.#store = store;
@@ -44,7 +47,12 @@ export class Drafts {
   /** Stores text. White space alone is no draft. false: it will be lost with the page. */
   set(conv: string, kind: Kind, text: string): boolean {
     const name = this.name(conv, kind);
-    if (text.trim() !== '' && !this.#erased.has(conv)) return this.#store.set(name, text);
+    const stays = text.trim() !== '' && !this.#erased.has(conv);
+    if ((kind === 'reply' || kind === 'note') && (!stays || this.get(conv, kind) === '')) {
+      const source = stays && kind === 'reply' ? this.#answeredSources.get(conv)?.() : undefined;
+      this.#setParts(conv, kind, source ? [{ source, before: '', text }] : []);
+    }
+    if (stays) return this.#store.set(name, text);
     this.#store.remove(name);
     if (kind === 'reply' || kind === 'note') this.setCanned(conv, kind, [], undefined);
     if (kind === 'reply') this.set(conv, 'original', '');
@@ -132,14 +140,64 @@ export class Drafts {
     const editors = [from, to].flatMap((conv) => this.#editors.get(conv) ?? []);
     for (const editor of editors) editor.save();
     if (this.only(from) || this.only(to)) return false;
-    for (const mode of ['reply', 'note'] as const) {
-      const texts = [this.get(to, mode), this.get(from, mode)];
-      if (texts.every(Boolean)) this.set(to, mode, texts.join('\n\n'));
-    }
+    const added = (['reply', 'note'] as const)
+      .map((mode) => ({ mode, parts: this.#parts(to, mode), before: this.get(to, mode), text: this.get(from, mode) }))
+      .filter(({ text }) => text !== '');
+    for (const { mode, before, text } of added) if (before !== '') this.set(to, mode, before + PARAGRAPH + text);
     if (this.get(from, 'reply') !== '') this.#keepPrivate(to);
     this.move(from, to);
+    for (const { mode, parts, before, text } of added)
+      this.#setParts(to, mode, [...parts, { source: from, before, text }]);
     for (const editor of editors) editor.load();
     return true;
+  }
+
+  /** Moves what was written for a source back from its former target, and reports whether there was anything. */
+  unmerge(source: string, target: string): boolean {
+    const editors = [source, target].flatMap((conv) => this.#editors.get(conv) ?? []);
+    for (const editor of editors) editor.save();
+    const modes = (['reply', 'note'] as const).filter((m) => this.#parts(target, m).some((p) => p.source === source));
+    for (const mode of modes) {
+      const parts = this.#parts(target, mode);
+      const [stays, goes] = splitDraft(this.get(target, mode), parts, source);
+      const own = this.get(source, mode);
+      if (goes !== '') this.set(source, mode, appended(own, goes, PARAGRAPH));
+      if (stays === '' && own === '') this.#copyDetails(target, source, mode);
+      if (stays === '' && mode === 'reply') this.set(target, 'copies', '');
+      this.set(target, mode, stays);
+      this.#setParts(target, mode, stays === '' ? [] : parts.filter((part) => part.source !== source));
+    }
+    for (const editor of editors) editor.load();
+    return modes.length > 0;
+  }
+
+  /** The merges whose target has a draft that was written for the source. */
+  moved(): [source: string, target: string][] {
+    return this.#store.names(this.#prefix).flatMap((name) => {
+      const [target, mode, kind] = name.slice(this.#prefix.length).split('.') as [string, Mode, string];
+      return kind === 'parts' ? this.#parts(target, mode).map(({ source }): [string, string] => [source, target]) : [];
+    });
+  }
+
+  /** Asks which source a reply answers when it is begun, until the returned function is called. */
+  onBegin(conv: string, answeredSource: () => string | undefined): () => void {
+    this.#answeredSources.set(conv, answeredSource);
+    return () => void this.#answeredSources.delete(conv);
+  }
+
+  #parts(conv: string, mode: Mode): DraftPart[] {
+    return JSON.parse(this.get(conv, `${mode}.parts`) || '[]') as DraftPart[];
+  }
+
+  #setParts(conv: string, mode: Mode, parts: readonly DraftPart[]): void {
+    this.set(conv, `${mode}.parts`, parts.length > 0 ? JSON.stringify(parts) : '');
+  }
+
+  /** Copies what belongs to a text that has been copied. */
+  #copyDetails(from: string, to: string, mode: Mode): void {
+    const kinds = mode === 'reply' ? (['original', 'copies'] as const) : (['only'] as const);
+    for (const kind of kinds) this.set(to, kind, this.get(from, kind));
+    this.setCanned(to, mode, this.actions(from, mode), this.answer(from, mode));
   }
 
   /** Turns *Reply to all* off for a reply that was written for other readers. */

@@ -26,6 +26,8 @@ export interface Entry {
   /** The uploaded share, 0 to 1. */
   progress?: number;
   abort: AbortController;
+  /** The merged conversation in which it was attached. */
+  mergedFrom?: string | undefined;
 }
 
 export type Send = (conv: string, file: File, abort: AbortSignal, progress: (part: number) => void) => Promise<FileRef>;
@@ -35,7 +37,7 @@ type FileLimits = Limits & { file_types?: string[] };
 
 const FINAL = new Set(['too_large', 'file_refused']);
 
-type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at'>;
+type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at' | 'mergedFrom'>;
 
 const lost = (e: Entry): Entry => ({ ...e, state: 'failed', file: undefined, words: t('attachAgain'), final: true });
 
@@ -96,7 +98,7 @@ export class Trays {
     return [...this.#all.values()].some((list) => list.some((e) => e.state === 'going'));
   }
 
-  add(conv: string, mode: TrayName, files: readonly File[]): void {
+  add(conv: string, mode: TrayName, files: readonly File[], mergedFrom?: string): void {
     const max = this.#limits(conv, mode);
     let room = this.#room(conv, mode);
     const fresh = files.map((source): Entry => {
@@ -106,6 +108,7 @@ export class Trays {
         name: source.name || 'picture.png',
         size: source.size,
         source,
+        mergedFrom,
         state: 'going',
         abort: new AbortController(),
       };
@@ -148,15 +151,33 @@ export class Trays {
   /**
    * The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again.
    */
-  move(from: string, to: string): void {
+  move(from: string, to: string, merged = false): void {
     // The draft of an e-mail to a third party stays, and so do its files.
     const list = this.of(from).filter((e) => e.mode === 'reply' || e.mode === 'note');
+    this.#move(list, from, to, merged ? from : undefined);
+  }
+
+  /** Moves the files of a source back from its former target, and reports whether there were any. */
+  unmerge(source: string, target: string): boolean {
+    const list = this.of(target).filter((e) => e.mergedFrom === source);
+    if (list.length > 0) this.#move(list, target, source);
+    return list.length > 0;
+  }
+
+  /** The merges whose target has files of the source. */
+  moved(): [source: string, target: string][] {
+    return [...this.#all].flatMap(([target, list]) =>
+      list.flatMap(({ mergedFrom }): [string, string][] => (mergedFrom ? [[mergedFrom, target]] : [])),
+    );
+  }
+
+  #move(list: readonly Entry[], from: string, to: string, mergedFrom?: string): void {
     for (const { id } of list) this.remove(from, id);
     for (const mode of ['reply', 'note'] as const) {
       const files = list.filter((e) => e.mode === mode).flatMap((e) => e.source ?? []);
-      if (files.length > 0) this.add(to, mode, files);
+      if (files.length > 0) this.add(to, mode, files, mergedFrom);
     }
-    this.#set(to, [...this.of(to), ...list.filter((e) => !e.source).map(lost)]);
+    this.#set(to, [...this.of(to), ...list.filter((e) => !e.source).map((e) => lost({ ...e, mergedFrom }))]);
   }
 
   /** Removes all files of a conversation. */
@@ -194,7 +215,14 @@ export class Trays {
     else this.#all.set(conv, list);
     const kept = list
       .filter((e) => !e.final)
-      .map((e): Stored => ({ mode: e.mode, name: e.name, size: e.size, file: e.file, at: e.at }));
+      .map((e): Stored => ({
+        mode: e.mode,
+        name: e.name,
+        size: e.size,
+        file: e.file,
+        at: e.at,
+        mergedFrom: e.mergedFrom,
+      }));
     const [name, text] = [this.#prefix + conv, JSON.stringify(kept)];
     if (kept.length === 0) this.#store.remove(name);
     else if (text !== this.#store.get(name)) this.#store.set(name, text); // progress is not stored

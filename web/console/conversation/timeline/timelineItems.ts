@@ -62,7 +62,8 @@ const GROUP_MS = 120_000;
 const LATE_MS = 60_000;
 
 /** The items of a timeline for events in the order of seq and messages that are being sent. */
-export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
+export function timeline(all: readonly Event[], look: Look): TimelineItem[] {
+  const events = all.filter((event) => !hasLeftWithSource(event, look.row));
   const items: TimelineItem[] = [];
   const routing = new Routing(look.self);
   const keys = new Set<string>();
@@ -99,6 +100,12 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   group(items);
   states(items, look.row, events);
   return fold(joinToolCalls(items));
+}
+
+/** Whether an event shows the message of a conversation whose merge is undone. It may be another customer's. */
+function hasLeftWithSource(event: Event, row: Pick<Row, 'merged'> | undefined): boolean {
+  const source = event.ev === 'message' ? event.body.merged_through : undefined;
+  return source !== undefined && !row?.merged?.some(({ conv }) => conv === source);
 }
 
 /** Whether a merge brought another conversation into this one, and was not undone. */

@@ -20,9 +20,8 @@ export const words = {
   mergeRepliesNowhere: 'Antworten in #{number} erreichen den Kunden nicht.',
   mergeExplained:
     'Ihr Team sieht die Nachrichten von #{number} in #{into}. Sie können das rückgängig machen, bis #{into} geschlossen ist.',
-  mergeReopens: '#{into} wird wieder geöffnet und bleibt auch nach dem Rückgängigmachen offen.',
-  mergeInherits:
-    '#{into} erhält die Labels von #{number} und fehlende Attribute und behält sie auch nach dem Rückgängigmachen.',
+  mergeReopens: '#{into} wird wieder geöffnet.',
+  mergeInherits: '#{into} erhält die Labels von #{number} und fehlende Attribute.',
   mergeOnlyChoices: 'Aus einem anderen Kundendatensatz werden nur Auswahlfelder und Kontrollkästchen kopiert.',
   mergeReplyDue: '#{into} übernimmt eine Frist: Antwort bis {time}.',
   mergeResolveDue: '#{into} übernimmt eine Frist: Lösung bis {time}.',
@@ -44,6 +43,10 @@ export const words = {
   mergeOnlyRecords: 'Die Kundeneinträge wurden zusammengeführt, die Gespräche nicht. {why}',
   mergeUndo: 'Wieder trennen',
   mergeUndone: '#{number} wieder getrennt',
+  mergeUndoneButRecords: '#{number} wieder getrennt. Die beiden Kundeneinträge sind noch zusammengeführt.',
+  mergeSeparateRecords: 'Einträge trennen',
+  mergeRecordsSeparated: 'Die Kundeneinträge sind wieder getrennt',
+  mergeDraftReturned: 'Der Entwurf ist wieder in dem Gespräch, für das er geschrieben wurde.',
   mergeNotUndone: 'Die Gespräche wurden nicht getrennt. {why}',
   mergeRecordsStay: 'Die Gespräche sind wieder getrennt, die Kundeneinträge nicht. {why}',
   mergedIntoMeans: 'In #{number} zusammengeführt. Neue Nachrichten des Kunden kommen dort an.',

@@ -20,9 +20,8 @@ export const words = {
   mergeRepliesNowhere: 'Les réponses dans #{number} ne parviennent pas au client.',
   mergeExplained:
     'Votre équipe voit les messages de #{number} dans #{into}. Vous pouvez annuler jusqu’à la fermeture de #{into}.',
-  mergeReopens: '#{into} est rouverte, et le reste si vous annulez la fusion.',
-  mergeInherits:
-    '#{into} reçoit les étiquettes de #{number} et les attributs qui lui manquent, et les garde si vous annulez la fusion.',
+  mergeReopens: '#{into} est rouverte.',
+  mergeInherits: '#{into} reçoit les étiquettes de #{number} et les attributs qui lui manquent.',
   mergeOnlyChoices: 'D’une autre fiche client, seuls les choix et les cases à cocher sont copiés.',
   mergeReplyDue: '#{into} reprend une échéance. Répondre avant : {time}.',
   mergeResolveDue: '#{into} reprend une échéance. Résoudre avant : {time}.',
@@ -43,6 +42,10 @@ export const words = {
   mergeOnlyRecords: 'Les fiches client ont été fusionnées, mais pas les conversations. {why}',
   mergeUndo: 'Annuler la fusion',
   mergeUndone: 'Fusion de #{number} annulée',
+  mergeUndoneButRecords: 'Fusion de #{number} annulée. Les deux fiches client restent fusionnées.',
+  mergeSeparateRecords: 'Séparer les fiches',
+  mergeRecordsSeparated: 'Les fiches client sont de nouveau séparées',
+  mergeDraftReturned: 'Votre brouillon est retourné dans la conversation pour laquelle vous l’avez écrit.',
   mergeNotUndone: 'La fusion n’a pas été annulée. {why}',
   mergeRecordsStay: 'Les conversations sont séparées, mais pas les fiches client. {why}',
   mergedIntoMeans: 'Fusionnée dans #{number}. Les nouveaux messages du client y arrivent.',
