@@ -252,7 +252,8 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		return s.composeCode(c, inbox, v, m), 0, nil
 	}
 	ticket, replies := v.Kind == conv.Kind_KIND_TICKET, m.Kind == conv.MailKind_UNREAD
-	if v.DeletedAt != 0 || replies && v.CloseReason == conv.CloseReason_BANNED || replies && !ticket && v.Marks.GetOf()["c"].GetSeen() >= m.Upto {
+	read := !ticket && !m.AnswersEmail && v.Marks.GetOf()["c"].GetSeen() >= m.Upto
+	if v.DeletedAt != 0 || replies && (read || v.CloseReason == conv.CloseReason_BANNED) {
 		return nil, 0, nil
 	}
 	events, err := s.events(ctx, conversationID, m.After, m.Upto)
