@@ -67,6 +67,14 @@ test('a draft that follows a sent one stays, unless it answers the source', () =
   expect(replies(drafts, 'ben', 'anna')).toEqual(['', 'About your refund']);
 });
 
+test('a reply that is still being typed goes back too', () => {
+  const drafts = newDrafts();
+  drafts.register('ben', { save: () => drafts.set('ben', 'reply', 'About your'), load: () => {} });
+  const undone = drafts.onBegin('ben', () => 'anna');
+  undone();
+  expect(drafts.moved()).toEqual([['anna', 'ben']]);
+});
+
 const message = (kind: string, more = {}) => ({ ev: 'message', body: { from: { kind }, ...more } });
 const [his, reply] = [message('customer'), message('agent')];
 const hers = message('customer', { note: true, merged_through: 'anna' });
@@ -78,7 +86,6 @@ test.each([
   [[his, merged], undefined],
   [[merged, hers, his], undefined],
   [[merged, hers, reply], undefined],
-  [[merged, hers, { ...merged, ev: 'unmerged' }], undefined],
 ])('a new draft answers whoever waits for it: %#', (events, want) => {
   expect(answeredSource(events as Event[], 'ben')).toBe(want);
 });

@@ -36,7 +36,6 @@ export function splitDraft(draft: string, parts: readonly DraftPart[], source: s
 export function answeredSource(events: readonly Event[], target: string): string | undefined {
   let merged: string | undefined;
   for (const event of events.toReversed()) {
-    if (event.ev === 'unmerged') return undefined;
     if (event.ev === 'merged' && event.body.into === target) merged ??= event.body.conv;
     if (event.ev !== 'message') continue;
     const { from, note, merged_through } = event.body;

@@ -20,7 +20,13 @@ export function useMergedDrafts(row: Row): void {
   const live = useLive();
   const { conv } = row;
   const merges = [row.merged_into, ...(row.merged ?? []).map((source) => source.conv)].join();
-  useEffect(() => live.drafts.onBegin(conv, () => answeredSource(live.thread(conv).events, conv)), [live, conv]);
+  useEffect(() => {
+    if (merges === '') return undefined;
+    return live.drafts.onBegin(conv, () => {
+      const source = answeredSource(live.thread(conv).events, conv);
+      return source && merges.includes(source) ? source : undefined;
+    });
+  }, [live, conv, merges]);
   useEffect(() => {
     const moved = [...live.drafts.moved(), ...live.trays.moved()].filter((pair) => pair.includes(conv));
     if (moved.length === 0) return;

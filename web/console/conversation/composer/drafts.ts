@@ -182,7 +182,10 @@ export class Drafts {
   /** Asks which source a reply answers when it is begun, until the returned function is called. */
   onBegin(conv: string, answeredSource: () => string | undefined): () => void {
     this.#answeredSources.set(conv, answeredSource);
-    return () => void this.#answeredSources.delete(conv);
+    return () => {
+      this.#editors.get(conv)?.save(); // a reply may have been begun, and not be stored yet
+      this.#answeredSources.delete(conv);
+    };
   }
 
   #parts(conv: string, mode: Mode): DraftPart[] {
