@@ -27,9 +27,12 @@ test('drafts of both sides, reply and note apart', async () => {
   await marta.box.fill('half a note');
   await Promise.all([anna.page.reload(), marta.page.reload()]);
   await until(async () => (await anna.box.inputValue()) === 'half a thou', 'the customer’s draft');
-  await until(async () => (await marta.box.inputValue()) === 'half an answ', 'the agent’s draft');
+  await until(async () => (await marta.box.inputValue()) === 'half a note', 'the draft that the agent wrote last');
+  await marta.page.getByRole('tab', { name: 'Reply' }).click();
+  assert.equal(await marta.box.inputValue(), 'half an answ');
+  await marta.page.reload();
+  await until(async () => (await marta.box.inputValue()) === 'half an answ', 'the draft that the agent chose last');
   await marta.page.getByRole('tab', { name: 'Note' }).click();
-  assert.equal(await marta.box.inputValue(), 'half a note');
   await marta.box.fill('');
   await anna.line('Hello').waitFor();
   assert.deepEqual(await anna.lines(), ['Hello']);

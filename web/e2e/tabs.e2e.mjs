@@ -66,6 +66,19 @@ test('a draft that is sent in one leaves the field of the other', async () => {
   await until(async () => (await second.inputValue()) === '', 'and is empty');
 });
 
+test('a tab that leaves a conversation keeps the draft that the other has just stored', async () => {
+  const [first, second] = [one, two].map(({ page }) => page.locator('.comp textarea'));
+  await first.fill('Let me check');
+  await one.page.getByText('Draft saved').waitFor();
+  await two.page.getByRole('link', { name: /^My work/ }).click();
+  await second.waitFor({ state: 'detached' });
+  await two.page.goBack();
+  await until(async () => (await second.inputValue()) === 'Let me check', 'the draft is still stored');
+  assert.equal(await first.inputValue(), 'Let me check');
+  await first.fill('');
+  await until(async () => (await second.inputValue()) === '', 'the draft is removed in both');
+});
+
 test('read in one, read in the other, and on another device', async () => {
   const admin = await administrator(place.demo);
   const { agents } = await admin.call('config');

@@ -65,7 +65,7 @@ export class Outgoing {
       kept,
       `parley.note.${self}.`,
     );
-    this.drafts = new Drafts(kept, self);
+    this.drafts = new Drafts(kept, self, (conv, mode) => this.trays.of(conv).some((file) => file.mode === mode));
     store.set({ outbox: [...this.replies.items], notes: [...this.notes.items] });
     this.replies.on('sent', ({ item, moved }) => moved && this.#move(item.conv, moved));
     this.replies.on('change', (items) => this.#onChange('outbox', items));

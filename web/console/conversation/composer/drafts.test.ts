@@ -17,6 +17,27 @@ test('a draft belongs to an agent, a conversation and a mode, and outlives the p
   expect(new Drafts(store, 'agt_2').get('c1', 'reply')).toBe('');
 });
 
+test('a half-written note opens again, unless the agent has left it for a reply', () => {
+  const store = memory();
+  const drafts = new Drafts(store, 'agt_1', (conv, mode) => conv === 'with a file' && mode === 'note');
+  drafts.set('c1', 'reply', 'Hello');
+  expect(drafts.mode('c1')).toBe('reply');
+  drafts.set('c1', 'note', 'Seems to be');
+  expect(drafts.mode('c1')).toBe('note');
+  drafts.setMode('c1', 'reply');
+  expect(new Drafts(store, 'agt_1').mode('c1')).toBe('reply');
+  drafts.setMode('c1', 'note');
+  expect(drafts.mode('c1')).toBe('note');
+
+  drafts.setMode('c1', 'reply');
+  drafts.set('source', 'note', 'fraud');
+  drafts.merge('source', 'c1');
+  expect(drafts.mode('c1')).toBe('note');
+  for (const mode of ['reply', 'note'] as const) drafts.set('c1', mode, '');
+  expect(drafts.get('c1', 'leftNote')).toBe('');
+  expect(drafts.mode('with a file')).toBe('note');
+});
+
 test('a note for one agent stays for that agent after a reload and in another conversation', () => {
   const store = memory();
   const ana = { id: 'agt_2', name: 'Ana' };

@@ -13,7 +13,15 @@ export type SideSlot = `side.${string}`;
  * to the people in copy. `parts` says what was written for merged conversations, as JSON.
  */
 type Kind =
-  Mode | SideSlot | 'copies' | 'toAll' | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer' | 'parts'}`;
+  | Mode
+  | SideSlot
+  | 'copies'
+  | 'toAll'
+  | 'ticket'
+  | 'only'
+  | 'leftNote'
+  | 'original'
+  | `${Mode}.${'actions' | 'answer' | 'parts'}`;
 
 /** The fields of an open conversation, whose texts are newer than the stored ones. */
 interface Editor {
@@ -25,13 +33,15 @@ interface Editor {
 export class Drafts {
   #store: Store;
   #prefix: string;
+  #hasFiles: (conv: string, mode: Mode) => boolean;
   #erased = new Set<string>();
   #fields = new Map<string, (text: string, separator: string) => void>();
   #editors = new Map<string, Editor>();
   #answeredSources = new Map<string, () => string | undefined>();
 
-  constructor(store: Store, agent: string) {
+  constructor(store: Store, agent: string, hasFiles: (conv: string, mode: Mode) => boolean = () => false) {
     this.#store = store;
+    this.#hasFiles = hasFiles;
     this.#prefix = `parley.draft.${agent}.`;
   }
 
@@ -56,6 +66,7 @@ export class Drafts {
     this.#store.remove(name);
     if (kind === 'reply' || kind === 'note') this.setCanned(conv, kind, [], undefined);
     if (kind === 'reply') this.set(conv, 'original', '');
+    if (kind === 'reply') this.set(conv, 'leftNote', '');
     return true;
   }
 
@@ -78,10 +89,25 @@ export class Drafts {
 
   /**
    * The mode in which a conversation opens. Whoever comes back to a half-written note goes on with it, and does not
-   * write to the customer.
+   * write to the customer. The exception is an agent who has left that very note for a half-written reply.
    */
   mode(conv: string): Mode {
-    return this.get(conv, 'note') !== '' && this.get(conv, 'reply') === '' ? 'note' : 'reply';
+    if (!this.#begun(conv, 'note')) return 'reply';
+    const left = this.get(conv, 'leftNote') === String(this.get(conv, 'note').length);
+    return left && this.#begun(conv, 'reply') ? 'reply' : 'note';
+  }
+
+  /**
+   * Records the mode that the agent has selected. `leftNote` is the length of the note that was left for the reply, so
+   * that it stops counting when a merge or another tab adds to the note.
+   */
+  setMode(conv: string, mode: Mode): void {
+    const left = mode === 'reply' && this.#begun(conv, 'reply') && this.#begun(conv, 'note');
+    this.set(conv, 'leftNote', left ? String(this.get(conv, 'note').length) : '');
+  }
+
+  #begun(conv: string, mode: Mode): boolean {
+    return this.get(conv, mode) !== '' || this.#hasFiles(conv, mode);
   }
 
   /**

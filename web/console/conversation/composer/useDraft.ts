@@ -50,9 +50,9 @@ function storedAnswers(live: Live, conv: string) {
 }
 
 /**
- * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
- * Changes from another tab are applied while this window does not have the focus, or shows a draft that was not edited
- * in it.
+ * The draft for one conversation and mode. It is stored after each pause in typing, and when the conversation or the
+ * window is left. A window stores only what was edited in it, because its other texts may be older than the stored ones.
+ * Changes from another tab are applied unless this window has the focus and a text that was edited in it.
  * own: the customer can be answered, and sees the typing.
  * wanted: the mode as soon as the customer can be answered; text that was typed ahead is added to its draft.
  */
@@ -67,6 +67,11 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
   const edited = useRef({ reply: false, note: false });
   const latest = useRef(texts);
   latest.current = texts;
+  const selected = useRef(mode);
+  useEffect(() => {
+    selected.current = mode;
+    live.drafts.setMode(conv, mode);
+  }, [conv, mode, live]);
   useEffect(() => {
     const sameActions = JSON.stringify(live.drafts.actions(conv, mode)) === JSON.stringify(actions);
     if (live.drafts.get(conv, mode) === text && sameActions) return;
@@ -74,18 +79,27 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       const stays =
         mode === 'note' ? live.drafts.setNote(conv, text, latest.current.only) : live.drafts.set(conv, mode, text);
       live.drafts.setCanned(conv, mode, actions, answers.current[mode]);
+      live.drafts.setMode(conv, mode);
       setSaved(text.trim() === '' ? '' : stays ? t('draftSaved') : t('draftKept'));
     }, SAVE_MS);
     return () => clearTimeout(timer);
   }, [text, actions, conv, mode, live]);
   useEffect(() => {
     const keep = () => {
-      live.drafts.set(conv, 'reply', latest.current.reply);
-      const { note, only } = latest.current;
-      live.drafts.setNote(conv, note, begun(live, conv, note) ? only : undefined);
-      for (const m of MODES) live.drafts.setCanned(conv, m, latest.current.actions[m], answers.current[m]);
+      const changed = MODES.filter((m) => edited.current[m]);
+      const { reply, note, only } = latest.current;
+      for (const m of changed) {
+        if (m === 'reply') live.drafts.set(conv, m, reply);
+        else live.drafts.setNote(conv, note, begun(live, conv, note) ? only : undefined);
+        live.drafts.setCanned(conv, m, latest.current.actions[m], answers.current[m]);
+      }
+      if (changed.length > 0) live.drafts.setMode(conv, selected.current);
     };
-    const follows = (m: Mode) => !document.hasFocus() || (!edited.current[m] && latest.current[m] !== '');
+    const handOver = () => {
+      keep();
+      edited.current = { reply: false, note: false };
+    };
+    const follows = (m: Mode) => !document.hasFocus() || !edited.current[m] || latest.current[m] === '';
     const other = (e: StorageEvent) => {
       if (e.key === live.drafts.name(conv, 'only') && follows('note'))
         setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
@@ -107,9 +121,11 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
     };
     const unregister = live.drafts.register(conv, { save: keep, load });
     window.addEventListener('pagehide', keep);
+    window.addEventListener('blur', handOver);
     window.addEventListener('storage', other);
     return () => {
       window.removeEventListener('pagehide', keep);
+      window.removeEventListener('blur', handOver);
       window.removeEventListener('storage', other);
       unregister();
       keep();
