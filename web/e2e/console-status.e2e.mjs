@@ -81,6 +81,8 @@ test('a ticket that the agent creates for herself is on hold, and shows her repl
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await page.locator('.thead').getByText('On hold').waitFor();
   await page.getByText('Not verified', { exact: true }).waitFor({ state: 'attached' });
+  await page.locator('.log').getByText('Has phoned').waitFor();
+  assert.equal(await page.locator('.log').getByText('On hold').count(), 0, 'she has not chosen the status');
   await box.fill('It is on its way');
   await box.press('Control+Enter');
   // A later event, so that the reply is not the one that is shown while it is being sent.

@@ -32,6 +32,17 @@ test('an event that cannot be described leaves the others', () => {
   logged.mockRestore();
 });
 
+test('the status with which a ticket is created for an agent has no line, and a later one has', () => {
+  const hold = (at: number) => [
+    event('status_set', { status: 'on_hold' }, at, marta),
+    event('assigned', { agent: jonas, how: 'by_hand' }, at, marta),
+  ];
+  const row = { started_at: NOON } as Look['row'];
+  const mentionsHold = (at: number) =>
+    timeline(hold(at), { ...look, row }).some((i) => i.kind === 'act' && /On hold/.test(text(i)));
+  expect([NOON, NOON + 1].map(mentionsHold)).toEqual([false, true]);
+});
+
 test('an imported reply is not pending in a channel, and one that has failed says so', () => {
   const imported = [answers('Lost', NOON, { failed: true }), answers('Arrived')].map((e) => ({ ...e, imported: true }));
   const row = { messaging: {} } as Look['row'];

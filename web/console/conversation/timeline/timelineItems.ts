@@ -229,6 +229,8 @@ function itemOf(
   // An import does not know who set these, or when.
   if (imported && (ev === 'labelled' || ev === 'attributes_set')) return [];
   if (ev === 'unassigned' && (routing.moving || next?.ev === 'bot_assigned')) return [];
+  // A ticket that is created for an agent begins on hold, which its creator has not chosen.
+  if (ev === 'status_set' && !imported && at === look.row?.started_at && next?.ev === 'assigned') return [];
   const named =
     event.by?.kind === 'system' || event.by?.kind === 'bot'
       ? { ...event, by: { ...event.by, name: authorName(event.by) } }
