@@ -26,6 +26,7 @@ type erasedText struct {
 	subjects  []string
 	customer  []string // the customer's names and addresses
 	addresses []string // of everybody else who has written or got one of its e-mails
+	quotedIn  []id.ID  // the conversations that have got an answer to one of its e-mails
 	targets   []id.ID  // of its merges, and of those of the conversations that quote it
 }
 
@@ -52,7 +53,7 @@ func (r *redaction) maskAllQuotations() error {
 		return err
 	}
 	visited := map[id.ID]bool{r.source.ID: true}
-	for next := unrecorded; len(next) > 0; next = next[1:] {
+	for next := slices.Concat(erased.quotedIn, unrecorded); len(next) > 0; next = next[1:] {
 		if visited[next[0]] {
 			continue
 		}
@@ -89,7 +90,7 @@ func (r *redaction) readErased() (*erasedText, error) {
 	erased.addresses = slices.DeleteFunc(slices.Compact(erased.addresses), func(a string) bool {
 		return a == "" || config.OwnsAddress(a)
 	})
-	if len(erased.addresses) == 0 {
+	if len(erased.addresses)+len(erased.quotedIn) == 0 {
 		return erased, nil
 	}
 	view, err := r.eraser.node.View(r.ctx, r.source)
@@ -111,6 +112,8 @@ func (t *erasedText) add(e *event.Event) {
 		t.customer = append(t.customer, b.ContactSet.Name, b.ContactSet.Email)
 	case *conv.Event_Mail:
 		t.addresses = append(t.addresses, b.Mail.To)
+	case *conv.Event_Quoted:
+		t.quotedIn = append(t.quotedIn, id.FromBytes(b.Quoted.Conversation))
 	case *conv.Event_Posted:
 		people := b.Posted.People
 		t.messages = append(t.messages, *e)
@@ -122,7 +125,9 @@ func (t *erasedText) add(e *event.Event) {
 	}
 }
 
-// unrecordedAnswers finds answers among the later conversations on the cards of the people who have got an e-mail.
+// unrecordedAnswers finds the answers that the log does not name: those from before cluster version 8,
+// and those whose headers name no e-mail that parley knows. It looks at the later conversations on the
+// cards of the people who have got an e-mail.
 func (r *redaction) unrecordedAnswers(erased *erasedText) (found []id.ID, _ error) {
 	x := r.eraser
 	for _, address := range erased.addresses {

@@ -247,6 +247,8 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.requestSideTicket(c.SideTicket)
 	case *conv.Command_KeepOriginal:
 		return d.keepOriginal(c.KeepOriginal)
+	case *conv.Command_Quoted:
+		return d.recordQuoted(c.Quoted)
 	case *conv.Command_Connected:
 		return d.connected(c.Connected)
 	case *conv.Command_Disconnected:

@@ -48,6 +48,7 @@ const (
 	replyFailedSince           = 8
 	deliverySince              = 4
 	originalKeptSince          = 4
+	quotedSince                = 8
 	linkedSince                = 3
 	silenceTimedSince          = 4
 	unreadCheckedSince         = 4
@@ -95,6 +96,7 @@ var eventsSince = map[protoreflect.Name]uint32{
 	"reply_failed":            replyFailedSince,
 	"delivery":                deliverySince,
 	"original_kept":           originalKeptSince,
+	"quoted":                  quotedSince,
 	"linked":                  linkedSince,
 	"silence_timed":           silenceTimedSince,
 	"unread_checked":          unreadCheckedSince,
@@ -254,6 +256,8 @@ func (c *core) applyBody(body *conv.Event, e *event.Event, at int64) {
 		c.applyDelivery(b.Delivery)
 	case *conv.Event_OriginalKept:
 		c.applyOriginalKept()
+	case *conv.Event_Quoted:
+		c.applyQuoted()
 	case *conv.Event_Linked:
 		c.applyLinked(b.Linked)
 	case *conv.Event_NotHeld:

@@ -36,6 +36,7 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(bo), accept(r2))
 	k.do(event.Agent(sue), note("be kind"))
 	k.do(event.System, &conv.Command{Body: &conv.Command_KeepOriginal{KeepOriginal: &conv.Original{Hash: bytes.Repeat([]byte{8}, 32), Size: 900, Messages: []uint64{2}}}})
+	k.do(event.System, &conv.Command{Body: &conv.Command_Quoted{Quoted: &conv.Quoted{Conversation: name("other").Bytes()}}})
 	k.do(event.Agent(bo), deletion(k, k.do(event.Agent(bo), note(mentioning(sue))).Seq))
 	masked := deletion(k, 2).GetDeleteMessage()
 	masked.WithSubject = true

@@ -1257,7 +1257,7 @@ func (x Addition_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Addition_Kind.Descriptor instead.
 func (Addition_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35, 0}
 }
 
 type SideThread_State int32
@@ -1306,7 +1306,7 @@ func (x SideThread_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SideThread_State.Descriptor instead.
 func (SideThread_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47, 0}
 }
 
 type Verify_Code int32
@@ -1355,7 +1355,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1410,7 +1410,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102, 0}
 }
 
 type RatingRequest_State int32
@@ -1471,7 +1471,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131, 0}
 }
 
 type TextRange_Field int32
@@ -1520,7 +1520,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143, 0}
 }
 
 type Attachment struct {
@@ -1668,6 +1668,51 @@ func (x *Original) GetMessages() []uint64 {
 	return nil
 }
 
+// Quoted names another conversation that has got an answer to an e-mail of this one, and may therefore have its text.
+type Quoted struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Quoted) Reset() {
+	*x = Quoted{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Quoted) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Quoted) ProtoMessage() {}
+
+func (x *Quoted) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Quoted.ProtoReflect.Descriptor instead.
+func (*Quoted) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Quoted) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
 // Rank is what a conversation takes with it into a queue. The same message goes from the conversation through the queue's
 // command, event and row to the distributor, so whatever else matching has to know of a waiting conversation is a field here.
 type Rank struct {
@@ -1691,7 +1736,7 @@ type Rank struct {
 
 func (x *Rank) Reset() {
 	*x = Rank{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[2]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1703,7 +1748,7 @@ func (x *Rank) String() string {
 func (*Rank) ProtoMessage() {}
 
 func (x *Rank) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[2]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1716,7 +1761,7 @@ func (x *Rank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rank.ProtoReflect.Descriptor instead.
 func (*Rank) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Rank) GetQueuePriority() int32 {
@@ -1826,7 +1871,7 @@ type Wait struct {
 
 func (x *Wait) Reset() {
 	*x = Wait{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1838,7 +1883,7 @@ func (x *Wait) String() string {
 func (*Wait) ProtoMessage() {}
 
 func (x *Wait) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1851,7 +1896,7 @@ func (x *Wait) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Wait.ProtoReflect.Descriptor instead.
 func (*Wait) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Wait) GetEnteredAt() int64 {
@@ -1957,6 +2002,7 @@ type Command struct {
 	//	*Command_ReportDelivery
 	//	*Command_Resend
 	//	*Command_KeepOriginal
+	//	*Command_Quoted
 	//	*Command_Link
 	//	*Command_CreateTicket
 	//	*Command_Delete
@@ -1982,7 +2028,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1994,7 +2040,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2007,7 +2053,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Command) GetBody() isCommand_Body {
@@ -2467,6 +2513,15 @@ func (x *Command) GetKeepOriginal() *Original {
 	return nil
 }
 
+func (x *Command) GetQuoted() *Quoted {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Quoted); ok {
+			return x.Quoted
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetLink() *Link {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Link); ok {
@@ -2831,6 +2886,10 @@ type Command_KeepOriginal struct {
 	KeepOriginal *Original `protobuf:"bytes,710,opt,name=keep_original,json=keepOriginal,proto3,oneof"` // from the intake of e-mails
 }
 
+type Command_Quoted struct {
+	Quoted *Quoted `protobuf:"bytes,2960,opt,name=quoted,proto3,oneof"` // from the intake of e-mails
+}
+
 type Command_Link struct {
 	Link *Link `protobuf:"bytes,111,opt,name=link,proto3,oneof"` // from the linked conversation
 }
@@ -2999,6 +3058,8 @@ func (*Command_Resend) isCommand_Body() {}
 
 func (*Command_KeepOriginal) isCommand_Body() {}
 
+func (*Command_Quoted) isCommand_Body() {}
+
 func (*Command_Link) isCommand_Body() {}
 
 func (*Command_CreateTicket) isCommand_Body() {}
@@ -3047,7 +3108,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3059,7 +3120,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3072,7 +3133,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Import) GetStarted() *Started {
@@ -3122,7 +3183,7 @@ type PastEvent struct {
 
 func (x *PastEvent) Reset() {
 	*x = PastEvent{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3134,7 +3195,7 @@ func (x *PastEvent) String() string {
 func (*PastEvent) ProtoMessage() {}
 
 func (x *PastEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3147,7 +3208,7 @@ func (x *PastEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PastEvent.ProtoReflect.Descriptor instead.
 func (*PastEvent) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *PastEvent) GetAt() int64 {
@@ -3197,7 +3258,7 @@ type ImportEnd struct {
 
 func (x *ImportEnd) Reset() {
 	*x = ImportEnd{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3209,7 +3270,7 @@ func (x *ImportEnd) String() string {
 func (*ImportEnd) ProtoMessage() {}
 
 func (x *ImportEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3222,7 +3283,7 @@ func (x *ImportEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportEnd.ProtoReflect.Descriptor instead.
 func (*ImportEnd) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ImportEnd) GetRevision() uint64 {
@@ -3309,7 +3370,7 @@ type ImportState struct {
 
 func (x *ImportState) Reset() {
 	*x = ImportState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3321,7 +3382,7 @@ func (x *ImportState) String() string {
 func (*ImportState) ProtoMessage() {}
 
 func (x *ImportState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3334,7 +3395,7 @@ func (x *ImportState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportState.ProtoReflect.Descriptor instead.
 func (*ImportState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ImportState) GetPosition() uint64 {
@@ -3382,7 +3443,7 @@ type ExpectOwner struct {
 
 func (x *ExpectOwner) Reset() {
 	*x = ExpectOwner{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3394,7 +3455,7 @@ func (x *ExpectOwner) String() string {
 func (*ExpectOwner) ProtoMessage() {}
 
 func (x *ExpectOwner) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3407,7 +3468,7 @@ func (x *ExpectOwner) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpectOwner.ProtoReflect.Descriptor instead.
 func (*ExpectOwner) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ExpectOwner) GetAgent() []byte {
@@ -3452,7 +3513,7 @@ type Start struct {
 
 func (x *Start) Reset() {
 	*x = Start{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3464,7 +3525,7 @@ func (x *Start) String() string {
 func (*Start) ProtoMessage() {}
 
 func (x *Start) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3477,7 +3538,7 @@ func (x *Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Start.ProtoReflect.Descriptor instead.
 func (*Start) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Start) GetContact() []byte {
@@ -3680,7 +3741,7 @@ type CustomerAttributes struct {
 
 func (x *CustomerAttributes) Reset() {
 	*x = CustomerAttributes{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3692,7 +3753,7 @@ func (x *CustomerAttributes) String() string {
 func (*CustomerAttributes) ProtoMessage() {}
 
 func (x *CustomerAttributes) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3705,7 +3766,7 @@ func (x *CustomerAttributes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerAttributes.ProtoReflect.Descriptor instead.
 func (*CustomerAttributes) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *CustomerAttributes) GetValues() []*centre.Value {
@@ -3737,7 +3798,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3749,7 +3810,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3762,7 +3823,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CreateTicket) GetSubject() string {
@@ -3822,7 +3883,7 @@ type Creation struct {
 
 func (x *Creation) Reset() {
 	*x = Creation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3834,7 +3895,7 @@ func (x *Creation) String() string {
 func (*Creation) ProtoMessage() {}
 
 func (x *Creation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3847,7 +3908,7 @@ func (x *Creation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Creation.ProtoReflect.Descriptor instead.
 func (*Creation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Creation) GetAgent() []byte {
@@ -3907,7 +3968,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3919,7 +3980,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3932,7 +3993,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Link) GetConversation() []byte {
@@ -3988,7 +4049,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4000,7 +4061,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4013,7 +4074,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Merge) GetInto() []byte {
@@ -4038,7 +4099,7 @@ type Unmerge struct {
 
 func (x *Unmerge) Reset() {
 	*x = Unmerge{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4050,7 +4111,7 @@ func (x *Unmerge) String() string {
 func (*Unmerge) ProtoMessage() {}
 
 func (x *Unmerge) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4063,7 +4124,7 @@ func (x *Unmerge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unmerge.ProtoReflect.Descriptor instead.
 func (*Unmerge) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 // Merging is one attempt of a source to merge.
@@ -4084,7 +4145,7 @@ type Merging struct {
 
 func (x *Merging) Reset() {
 	*x = Merging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4096,7 +4157,7 @@ func (x *Merging) String() string {
 func (*Merging) ProtoMessage() {}
 
 func (x *Merging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4109,7 +4170,7 @@ func (x *Merging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merging.ProtoReflect.Descriptor instead.
 func (*Merging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Merging) GetInto() []byte {
@@ -4187,7 +4248,7 @@ type Audience struct {
 
 func (x *Audience) Reset() {
 	*x = Audience{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4199,7 +4260,7 @@ func (x *Audience) String() string {
 func (*Audience) ProtoMessage() {}
 
 func (x *Audience) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4212,7 +4273,7 @@ func (x *Audience) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audience.ProtoReflect.Descriptor instead.
 func (*Audience) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Audience) GetContact() []byte {
@@ -4248,7 +4309,7 @@ type MergeChanges struct {
 
 func (x *MergeChanges) Reset() {
 	*x = MergeChanges{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4260,7 +4321,7 @@ func (x *MergeChanges) String() string {
 func (*MergeChanges) ProtoMessage() {}
 
 func (x *MergeChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4273,7 +4334,7 @@ func (x *MergeChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergeChanges.ProtoReflect.Descriptor instead.
 func (*MergeChanges) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *MergeChanges) GetLabels() [][]byte {
@@ -4309,7 +4370,7 @@ type StatusBeforeMerge struct {
 
 func (x *StatusBeforeMerge) Reset() {
 	*x = StatusBeforeMerge{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4321,7 +4382,7 @@ func (x *StatusBeforeMerge) String() string {
 func (*StatusBeforeMerge) ProtoMessage() {}
 
 func (x *StatusBeforeMerge) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4334,7 +4395,7 @@ func (x *StatusBeforeMerge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusBeforeMerge.ProtoReflect.Descriptor instead.
 func (*StatusBeforeMerge) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *StatusBeforeMerge) GetStatus() Status {
@@ -4370,7 +4431,7 @@ type AddSource struct {
 
 func (x *AddSource) Reset() {
 	*x = AddSource{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4382,7 +4443,7 @@ func (x *AddSource) String() string {
 func (*AddSource) ProtoMessage() {}
 
 func (x *AddSource) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4395,7 +4456,7 @@ func (x *AddSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddSource.ProtoReflect.Descriptor instead.
 func (*AddSource) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *AddSource) GetSource() *MergeSource {
@@ -4457,7 +4518,7 @@ type MergeSource struct {
 
 func (x *MergeSource) Reset() {
 	*x = MergeSource{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4469,7 +4530,7 @@ func (x *MergeSource) String() string {
 func (*MergeSource) ProtoMessage() {}
 
 func (x *MergeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4482,7 +4543,7 @@ func (x *MergeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergeSource.ProtoReflect.Descriptor instead.
 func (*MergeSource) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *MergeSource) GetConversation() []byte {
@@ -4654,7 +4715,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4666,7 +4727,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4679,7 +4740,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Merged) GetConversation() []byte {
@@ -4739,7 +4800,7 @@ type Relay struct {
 
 func (x *Relay) Reset() {
 	*x = Relay{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4751,7 +4812,7 @@ func (x *Relay) String() string {
 func (*Relay) ProtoMessage() {}
 
 func (x *Relay) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4764,7 +4825,7 @@ func (x *Relay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relay.ProtoReflect.Descriptor instead.
 func (*Relay) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Relay) GetMessage() *Post {
@@ -4822,7 +4883,7 @@ type Show struct {
 
 func (x *Show) Reset() {
 	*x = Show{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4834,7 +4895,7 @@ func (x *Show) String() string {
 func (*Show) ProtoMessage() {}
 
 func (x *Show) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4847,7 +4908,7 @@ func (x *Show) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Show.ProtoReflect.Descriptor instead.
 func (*Show) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Show) GetReference() *Posted {
@@ -4895,7 +4956,7 @@ type MergedFrom struct {
 
 func (x *MergedFrom) Reset() {
 	*x = MergedFrom{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4907,7 +4968,7 @@ func (x *MergedFrom) String() string {
 func (*MergedFrom) ProtoMessage() {}
 
 func (x *MergedFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4920,7 +4981,7 @@ func (x *MergedFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergedFrom.ProtoReflect.Descriptor instead.
 func (*MergedFrom) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *MergedFrom) GetNumber() uint64 {
@@ -4993,7 +5054,7 @@ type Relayed struct {
 
 func (x *Relayed) Reset() {
 	*x = Relayed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5005,7 +5066,7 @@ func (x *Relayed) String() string {
 func (*Relayed) ProtoMessage() {}
 
 func (x *Relayed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5018,7 +5079,7 @@ func (x *Relayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relayed.ProtoReflect.Descriptor instead.
 func (*Relayed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Relayed) GetNote() *MessageCopy {
@@ -5067,7 +5128,7 @@ type MessageCopy struct {
 
 func (x *MessageCopy) Reset() {
 	*x = MessageCopy{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5079,7 +5140,7 @@ func (x *MessageCopy) String() string {
 func (*MessageCopy) ProtoMessage() {}
 
 func (x *MessageCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5092,7 +5153,7 @@ func (x *MessageCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageCopy.ProtoReflect.Descriptor instead.
 func (*MessageCopy) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *MessageCopy) GetConversation() []byte {
@@ -5125,7 +5186,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5137,7 +5198,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5150,7 +5211,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -5212,7 +5273,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5224,7 +5285,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5237,7 +5298,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Live) GetSession() []byte {
@@ -5263,7 +5324,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5275,7 +5336,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5288,7 +5349,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -5359,7 +5420,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5371,7 +5432,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5384,7 +5445,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Record) GetContact() []byte {
@@ -5445,7 +5506,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5457,7 +5518,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5470,7 +5531,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Post) GetText() string {
@@ -5692,7 +5753,7 @@ type Addition struct {
 
 func (x *Addition) Reset() {
 	*x = Addition{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5704,7 +5765,7 @@ func (x *Addition) String() string {
 func (*Addition) ProtoMessage() {}
 
 func (x *Addition) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5717,7 +5778,7 @@ func (x *Addition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Addition.ProtoReflect.Descriptor instead.
 func (*Addition) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Addition) GetKind() Addition_Kind {
@@ -5773,7 +5834,7 @@ type Choice struct {
 
 func (x *Choice) Reset() {
 	*x = Choice{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5785,7 +5846,7 @@ func (x *Choice) String() string {
 func (*Choice) ProtoMessage() {}
 
 func (x *Choice) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5798,7 +5859,7 @@ func (x *Choice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Choice.ProtoReflect.Descriptor instead.
 func (*Choice) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Choice) GetLabel() string {
@@ -5827,7 +5888,7 @@ type ArticleCard struct {
 
 func (x *ArticleCard) Reset() {
 	*x = ArticleCard{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5839,7 +5900,7 @@ func (x *ArticleCard) String() string {
 func (*ArticleCard) ProtoMessage() {}
 
 func (x *ArticleCard) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5852,7 +5913,7 @@ func (x *ArticleCard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleCard.ProtoReflect.Descriptor instead.
 func (*ArticleCard) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ArticleCard) GetId() []byte {
@@ -5888,7 +5949,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5900,7 +5961,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5913,7 +5974,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -5949,7 +6010,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5961,7 +6022,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5974,7 +6035,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -6022,7 +6083,7 @@ type Delivery struct {
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6034,7 +6095,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6047,7 +6108,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -6159,7 +6220,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6171,7 +6232,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6184,7 +6245,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -6217,7 +6278,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6229,7 +6290,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6242,7 +6303,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -6264,7 +6325,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6276,7 +6337,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6289,7 +6350,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -6330,7 +6391,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6342,7 +6403,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6355,7 +6416,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -6434,7 +6495,7 @@ type Side struct {
 
 func (x *Side) Reset() {
 	*x = Side{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6446,7 +6507,7 @@ func (x *Side) String() string {
 func (*Side) ProtoMessage() {}
 
 func (x *Side) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6459,7 +6520,7 @@ func (x *Side) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Side.ProtoReflect.Descriptor instead.
 func (*Side) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Side) GetId() uint32 {
@@ -6551,7 +6612,7 @@ type SideOrigin struct {
 
 func (x *SideOrigin) Reset() {
 	*x = SideOrigin{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6563,7 +6624,7 @@ func (x *SideOrigin) String() string {
 func (*SideOrigin) ProtoMessage() {}
 
 func (x *SideOrigin) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6576,7 +6637,7 @@ func (x *SideOrigin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideOrigin.ProtoReflect.Descriptor instead.
 func (*SideOrigin) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SideOrigin) GetConversation() []byte {
@@ -6619,7 +6680,7 @@ type SideThread struct {
 
 func (x *SideThread) Reset() {
 	*x = SideThread{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6631,7 +6692,7 @@ func (x *SideThread) String() string {
 func (*SideThread) ProtoMessage() {}
 
 func (x *SideThread) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6644,7 +6705,7 @@ func (x *SideThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideThread.ProtoReflect.Descriptor instead.
 func (*SideThread) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *SideThread) GetId() uint32 {
@@ -6731,7 +6792,7 @@ type SidePost struct {
 
 func (x *SidePost) Reset() {
 	*x = SidePost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6743,7 +6804,7 @@ func (x *SidePost) String() string {
 func (*SidePost) ProtoMessage() {}
 
 func (x *SidePost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6756,7 +6817,7 @@ func (x *SidePost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SidePost.ProtoReflect.Descriptor instead.
 func (*SidePost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *SidePost) GetSide() uint32 {
@@ -6814,7 +6875,7 @@ type SideReply struct {
 
 func (x *SideReply) Reset() {
 	*x = SideReply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6826,7 +6887,7 @@ func (x *SideReply) String() string {
 func (*SideReply) ProtoMessage() {}
 
 func (x *SideReply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6839,7 +6900,7 @@ func (x *SideReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideReply.ProtoReflect.Descriptor instead.
 func (*SideReply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *SideReply) GetOrigin() *SideOrigin {
@@ -6929,7 +6990,7 @@ type SideTicket struct {
 
 func (x *SideTicket) Reset() {
 	*x = SideTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6941,7 +7002,7 @@ func (x *SideTicket) String() string {
 func (*SideTicket) ProtoMessage() {}
 
 func (x *SideTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6954,7 +7015,7 @@ func (x *SideTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideTicket.ProtoReflect.Descriptor instead.
 func (*SideTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *SideTicket) GetDeleted() []byte {
@@ -6975,7 +7036,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6987,7 +7048,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7000,7 +7061,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -7031,7 +7092,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7043,7 +7104,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7056,7 +7117,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -7099,7 +7160,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7111,7 +7172,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7124,7 +7185,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Offer) GetR() []byte {
@@ -7164,7 +7225,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7176,7 +7237,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7189,7 +7250,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Accept) GetR() []byte {
@@ -7209,7 +7270,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7221,7 +7282,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7234,7 +7295,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Decline) GetR() []byte {
@@ -7261,7 +7322,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7273,7 +7334,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7286,7 +7347,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Holds) GetR() []byte {
@@ -7313,7 +7374,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7325,7 +7386,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7338,7 +7399,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -7367,7 +7428,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7379,7 +7440,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7392,7 +7453,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -7432,7 +7493,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7444,7 +7505,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7457,7 +7518,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -7475,7 +7536,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7487,7 +7548,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7500,7 +7561,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 type Resolve struct {
@@ -7513,7 +7574,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7525,7 +7586,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7538,7 +7599,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -7563,7 +7624,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7575,7 +7636,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7588,7 +7649,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 type End struct {
@@ -7599,7 +7660,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7611,7 +7672,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7624,7 +7685,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -7637,7 +7698,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7649,7 +7710,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7662,7 +7723,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Delete) GetUnfinished() bool {
@@ -7680,7 +7741,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7692,7 +7753,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7705,7 +7766,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 // Erase is both the command and its event.
@@ -7718,7 +7779,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7730,7 +7791,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7743,7 +7804,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -7765,7 +7826,7 @@ type EraseOutdated struct {
 
 func (x *EraseOutdated) Reset() {
 	*x = EraseOutdated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7777,7 +7838,7 @@ func (x *EraseOutdated) String() string {
 func (*EraseOutdated) ProtoMessage() {}
 
 func (x *EraseOutdated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7790,7 +7851,7 @@ func (x *EraseOutdated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseOutdated.ProtoReflect.Descriptor instead.
 func (*EraseOutdated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *EraseOutdated) GetTexts() []string {
@@ -7824,7 +7885,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7836,7 +7897,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7849,7 +7910,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -7874,7 +7935,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7886,7 +7947,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7899,7 +7960,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 type Transfer struct {
@@ -7914,7 +7975,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7926,7 +7987,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7939,7 +8000,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -7982,7 +8043,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7994,7 +8055,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8007,7 +8068,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -8041,7 +8102,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8053,7 +8114,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8066,7 +8127,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -8092,7 +8153,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8104,7 +8165,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8117,7 +8178,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -8137,7 +8198,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8149,7 +8210,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8162,7 +8223,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -8188,7 +8249,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8200,7 +8261,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8213,7 +8274,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -8233,7 +8294,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8245,7 +8306,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8258,7 +8319,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -8277,7 +8338,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8289,7 +8350,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8302,7 +8363,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Mute) GetOff() bool {
@@ -8321,7 +8382,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8333,7 +8394,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8346,7 +8407,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Transcript) GetTo() string {
@@ -8364,7 +8425,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8376,7 +8437,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8389,7 +8450,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 type Announce struct {
@@ -8403,7 +8464,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8415,7 +8476,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8428,7 +8489,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Announce) GetText() string {
@@ -8467,7 +8528,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8479,7 +8540,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8492,7 +8553,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -8568,7 +8629,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8580,7 +8641,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8593,7 +8654,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -8714,7 +8775,7 @@ type ReplyFailed struct {
 
 func (x *ReplyFailed) Reset() {
 	*x = ReplyFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8726,7 +8787,7 @@ func (x *ReplyFailed) String() string {
 func (*ReplyFailed) ProtoMessage() {}
 
 func (x *ReplyFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8739,7 +8800,7 @@ func (x *ReplyFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplyFailed.ProtoReflect.Descriptor instead.
 func (*ReplyFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *ReplyFailed) GetDeleted() bool {
@@ -8783,7 +8844,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8795,7 +8856,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8808,7 +8869,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -8851,7 +8912,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8863,7 +8924,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8876,7 +8937,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -8916,7 +8977,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8928,7 +8989,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8941,7 +9002,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -8961,7 +9022,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8973,7 +9034,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8986,7 +9047,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -9029,7 +9090,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9041,7 +9102,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9054,7 +9115,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -9236,6 +9297,7 @@ type Event struct {
 	//	*Event_ReplyFailed
 	//	*Event_Delivery
 	//	*Event_OriginalKept
+	//	*Event_Quoted
 	//	*Event_Linked
 	//	*Event_NotHeld
 	//	*Event_OwnerLost
@@ -9252,7 +9314,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9264,7 +9326,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9277,7 +9339,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -9773,6 +9835,15 @@ func (x *Event) GetOriginalKept() *Original {
 	return nil
 }
 
+func (x *Event) GetQuoted() *Quoted {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Quoted); ok {
+			return x.Quoted
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetLinked() *Link {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Linked); ok {
@@ -10082,6 +10153,10 @@ type Event_OriginalKept struct {
 	OriginalKept *Original `protobuf:"bytes,710,opt,name=original_kept,json=originalKept,proto3,oneof"`
 }
 
+type Event_Quoted struct {
+	Quoted *Quoted `protobuf:"bytes,2960,opt,name=quoted,proto3,oneof"`
+}
+
 type Event_Linked struct {
 	Linked *Link `protobuf:"bytes,111,opt,name=linked,proto3,oneof"`
 }
@@ -10229,6 +10304,8 @@ func (*Event_Delivery) isEvent_Body() {}
 
 func (*Event_OriginalKept) isEvent_Body() {}
 
+func (*Event_Quoted) isEvent_Body() {}
+
 func (*Event_Linked) isEvent_Body() {}
 
 func (*Event_NotHeld) isEvent_Body() {}
@@ -10261,7 +10338,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10273,7 +10350,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10286,7 +10363,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -10335,7 +10412,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10347,7 +10424,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10360,7 +10437,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -10403,7 +10480,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10415,7 +10492,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10428,7 +10505,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *BotState) GetId() []byte {
@@ -10563,7 +10640,7 @@ type ToolExcerpt struct {
 
 func (x *ToolExcerpt) Reset() {
 	*x = ToolExcerpt{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10575,7 +10652,7 @@ func (x *ToolExcerpt) String() string {
 func (*ToolExcerpt) ProtoMessage() {}
 
 func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10588,7 +10665,7 @@ func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolExcerpt.ProtoReflect.Descriptor instead.
 func (*ToolExcerpt) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ToolExcerpt) GetStep() *ToolStep {
@@ -10640,7 +10717,7 @@ type ToolStep struct {
 
 func (x *ToolStep) Reset() {
 	*x = ToolStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10652,7 +10729,7 @@ func (x *ToolStep) String() string {
 func (*ToolStep) ProtoMessage() {}
 
 func (x *ToolStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10665,7 +10742,7 @@ func (x *ToolStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
 func (*ToolStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ToolStep) GetCall() uint64 {
@@ -10750,7 +10827,7 @@ type SentChange struct {
 
 func (x *SentChange) Reset() {
 	*x = SentChange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10762,7 +10839,7 @@ func (x *SentChange) String() string {
 func (*SentChange) ProtoMessage() {}
 
 func (x *SentChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10775,7 +10852,7 @@ func (x *SentChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SentChange.ProtoReflect.Descriptor instead.
 func (*SentChange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *SentChange) GetFingerprint() []byte {
@@ -10810,7 +10887,7 @@ type ModelReasoning struct {
 
 func (x *ModelReasoning) Reset() {
 	*x = ModelReasoning{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10822,7 +10899,7 @@ func (x *ModelReasoning) String() string {
 func (*ModelReasoning) ProtoMessage() {}
 
 func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10835,7 +10912,7 @@ func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModelReasoning.ProtoReflect.Descriptor instead.
 func (*ModelReasoning) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ModelReasoning) GetText() string {
@@ -10871,7 +10948,7 @@ type ToolCall struct {
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10883,7 +10960,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10896,7 +10973,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10984,7 +11061,7 @@ type CallTool struct {
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10996,7 +11073,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11009,7 +11086,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -11068,7 +11145,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11080,7 +11157,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11093,7 +11170,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -11142,7 +11219,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11154,7 +11231,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11167,7 +11244,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -11197,7 +11274,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11209,7 +11286,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11222,7 +11299,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -11264,7 +11341,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11276,7 +11353,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11289,7 +11366,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -11321,7 +11398,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11333,7 +11410,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11346,7 +11423,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Verification) GetEmail() string {
@@ -11403,7 +11480,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11415,7 +11492,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11428,7 +11505,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -11461,7 +11538,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11473,7 +11550,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11486,7 +11563,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -11511,7 +11588,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11523,7 +11600,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11536,7 +11613,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -11595,7 +11672,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11607,7 +11684,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11620,7 +11697,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -11671,7 +11748,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11683,7 +11760,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11696,7 +11773,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -11737,7 +11814,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11749,7 +11826,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11762,7 +11839,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -11814,7 +11891,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11826,7 +11903,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11839,7 +11916,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Started) GetContact() []byte {
@@ -12046,7 +12123,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12058,7 +12135,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12071,7 +12148,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -12120,7 +12197,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12132,7 +12209,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12145,7 +12222,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -12172,7 +12249,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12184,7 +12261,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12197,7 +12274,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -12217,7 +12294,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12229,7 +12306,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12242,7 +12319,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -12300,7 +12377,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12312,7 +12389,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12325,7 +12402,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Posted) GetText() string {
@@ -12624,7 +12701,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12636,7 +12713,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12649,7 +12726,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -12718,7 +12795,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12730,7 +12807,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12743,7 +12820,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -12772,7 +12849,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12784,7 +12861,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12797,7 +12874,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Offered) GetR() []byte {
@@ -12839,7 +12916,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12851,7 +12928,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12864,7 +12941,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -12904,7 +12981,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12916,7 +12993,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12929,7 +13006,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -13004,7 +13081,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13016,7 +13093,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13029,7 +13106,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -13098,7 +13175,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13110,7 +13187,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13123,7 +13200,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -13155,7 +13232,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13167,7 +13244,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13180,7 +13257,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -13249,7 +13326,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13261,7 +13338,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13274,7 +13351,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -13353,7 +13430,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13365,7 +13442,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13378,7 +13455,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -13427,7 +13504,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13439,7 +13516,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13452,7 +13529,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -13485,7 +13562,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13497,7 +13574,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13510,7 +13587,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -13531,7 +13608,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13543,7 +13620,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13556,7 +13633,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -13588,7 +13665,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13600,7 +13677,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13613,7 +13690,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 type Rated struct {
@@ -13626,7 +13703,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13638,7 +13715,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13651,7 +13728,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -13681,7 +13758,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13693,7 +13770,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13706,7 +13783,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -13754,7 +13831,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13766,7 +13843,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13779,7 +13856,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -13847,7 +13924,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13859,7 +13936,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13872,7 +13949,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -13891,7 +13968,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13903,7 +13980,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13916,7 +13993,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -13936,7 +14013,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13948,7 +14025,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13961,7 +14038,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -13986,7 +14063,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13998,7 +14075,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14011,7 +14088,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 type StatusSet struct {
@@ -14027,7 +14104,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14039,7 +14116,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14052,7 +14129,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -14099,7 +14176,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14111,7 +14188,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14124,7 +14201,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -14145,7 +14222,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14157,7 +14234,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14170,7 +14247,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -14198,7 +14275,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14210,7 +14287,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14223,7 +14300,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Muted) GetOff() bool {
@@ -14258,7 +14335,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14270,7 +14347,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14283,7 +14360,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -14356,7 +14433,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14368,7 +14445,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14381,7 +14458,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -14431,7 +14508,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14443,7 +14520,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14456,7 +14533,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -14490,7 +14567,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14502,7 +14579,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14515,7 +14592,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -14550,7 +14627,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14562,7 +14639,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14575,7 +14652,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -14654,7 +14731,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14666,7 +14743,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14679,7 +14756,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -14727,7 +14804,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14739,7 +14816,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14752,7 +14829,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -14772,7 +14849,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14784,7 +14861,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14797,7 +14874,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Joined) GetR() []byte {
@@ -14825,7 +14902,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14837,7 +14914,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14850,7 +14927,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Left) GetR() []byte {
@@ -14883,7 +14960,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14895,7 +14972,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14908,7 +14985,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -14927,7 +15004,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14939,7 +15016,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14952,7 +15029,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -14972,7 +15049,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14984,7 +15061,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14997,7 +15074,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -15108,7 +15185,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15120,7 +15197,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15133,7 +15210,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *View) GetId() []byte {
@@ -15852,7 +15929,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15864,7 +15941,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[153]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15877,7 +15954,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{153}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -16664,7 +16741,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[154]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16676,7 +16753,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[154]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16689,7 +16766,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{154}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -16787,7 +16864,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[155]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16799,7 +16876,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[155]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16812,7 +16889,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{155}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16845,7 +16922,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bOriginal\x12\x18\n" +
 	"\x04hash\x18\x01 \x01(\fB\x04\x80\xb5\x18\x04R\x04hash\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x03R\x04size\x12\x1a\n" +
-	"\bmessages\x18\x03 \x03(\x04R\bmessages\"\x8a\x03\n" +
+	"\bmessages\x18\x03 \x03(\x04R\bmessages\",\n" +
+	"\x06Quoted\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\"\x8a\x03\n" +
 	"\x04Rank\x12%\n" +
 	"\x0equeue_priority\x18\x01 \x01(\x05R\rqueuePriority\x12\x1a\n" +
 	"\bpriority\x18\x02 \x01(\x05R\bpriority\x12\x19\n" +
@@ -16871,7 +16950,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\x92\x1d\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xc2\x1d\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -16933,7 +17012,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\areceive\x18\xb8\b \x01(\v2\x14.parley.conv.ReceiveH\x00R\areceive\x12G\n" +
 	"\x0freport_delivery\x18\xb9\b \x01(\v2\x1b.parley.conv.DeliveryReportH\x00R\x0ereportDelivery\x12.\n" +
 	"\x06resend\x18\xba\b \x01(\v2\x13.parley.conv.ResendH\x00R\x06resend\x12=\n" +
-	"\rkeep_original\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalH\x00R\fkeepOriginal\x12'\n" +
+	"\rkeep_original\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalH\x00R\fkeepOriginal\x12.\n" +
+	"\x06quoted\x18\x90\x17 \x01(\v2\x13.parley.conv.QuotedH\x00R\x06quoted\x12'\n" +
 	"\x04link\x18o \x01(\v2\x11.parley.conv.LinkH\x00R\x04link\x12@\n" +
 	"\rcreate_ticket\x18p \x01(\v2\x19.parley.conv.CreateTicketH\x00R\fcreateTicket\x12.\n" +
 	"\x06delete\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\x06delete\x121\n" +
@@ -17508,7 +17588,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
 	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\x12(\n" +
 	"\x0fwants_reference\x18\xf0\x15 \x01(\bR\x0ewantsReference\x12-\n" +
-	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xfdT\n" +
+	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xb5U\n" +
 	"\x05Event\x12\xa3\x01\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedBq\x8a\xb5\x18m\x12\x1bThe conversation has begun.8\x01J\x14conversation.startedZ4A conversation has begun. Its first message follows.h\x01H\x00R\astarted\x12\xc6\x02\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedB\x96\x02\x8a\xb5\x18\x91\x02\x12aA message, or for agents also a note. The text of a deleted one is empty, except for supervisors.\x1a\amessage8\x01B\a!b.NoteJ\x0fmessage.createdR\x17b.Permits(conv.Hooking)Z]A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request.h\x02r\amessager\x04noteH\x00R\x06posted\x12~\n" +
@@ -17582,7 +17662,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x83\x01\x8a\xb5\x18\x7f\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\fb.ByCustomerH\x00R\x04mail\x12\xb5\x01\n" +
 	"\freply_failed\x18\xca\x13 \x01(\v2\x18.parley.conv.ReplyFailedBu\x8a\xb5\x18q\b\b\x12mA reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened.H\x00R\vreplyFailed\x12\xb1\x02\n" +
 	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryB\xfa\x01\x8a\xb5\x18\xf5\x01\b\x04\x12SA reply in a messaging channel has another state. Without this event it is pending.J\x10message.deliveryR\f!b.OnlyClaimZzA reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again.h\x05H\x00R\bdelivery\x12\xa5\x01\n" +
-	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalBf\x8a\xb5\x18b\b\x04\x12^The e-mail that has become these messages is stored as it arrived. `original_mail` returns it.H\x00R\foriginalKept\x12\x95\x01\n" +
+	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalBf\x8a\xb5\x18b\b\x04\x12^The e-mail that has become these messages is stored as it arrived. `original_mail` returns it.H\x00R\foriginalKept\x126\n" +
+	"\x06quoted\x18\x90\x17 \x01(\v2\x13.parley.conv.QuotedB\x06\x8a\xb5\x18\x02\b\bH\x00R\x06quoted\x12\x95\x01\n" +
 	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkBh\x8a\xb5\x18d\b\x03\x12XA ticket was created from the conversation, or a linked conversation has another status.\"\x06linkedH\x00R\x06linked\x121\n" +
 	"\bnot_held\x18\x11 \x01(\v2\x14.parley.conv.NotHeldH\x00R\anotHeld\x127\n" +
 	"\n" +
@@ -18452,7 +18533,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 157)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 158)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -18482,505 +18563,508 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(TextRange_Field)(0),         // 25: parley.conv.TextRange.Field
 	(*Attachment)(nil),           // 26: parley.conv.Attachment
 	(*Original)(nil),             // 27: parley.conv.Original
-	(*Rank)(nil),                 // 28: parley.conv.Rank
-	(*Wait)(nil),                 // 29: parley.conv.Wait
-	(*Command)(nil),              // 30: parley.conv.Command
-	(*Import)(nil),               // 31: parley.conv.Import
-	(*PastEvent)(nil),            // 32: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 33: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 34: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 35: parley.conv.ExpectOwner
-	(*Start)(nil),                // 36: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 37: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 38: parley.conv.CreateTicket
-	(*Creation)(nil),             // 39: parley.conv.Creation
-	(*Link)(nil),                 // 40: parley.conv.Link
-	(*Merge)(nil),                // 41: parley.conv.Merge
-	(*Unmerge)(nil),              // 42: parley.conv.Unmerge
-	(*Merging)(nil),              // 43: parley.conv.Merging
-	(*Audience)(nil),             // 44: parley.conv.Audience
-	(*MergeChanges)(nil),         // 45: parley.conv.MergeChanges
-	(*StatusBeforeMerge)(nil),    // 46: parley.conv.StatusBeforeMerge
-	(*AddSource)(nil),            // 47: parley.conv.AddSource
-	(*MergeSource)(nil),          // 48: parley.conv.MergeSource
-	(*Merged)(nil),               // 49: parley.conv.Merged
-	(*Relay)(nil),                // 50: parley.conv.Relay
-	(*Show)(nil),                 // 51: parley.conv.Show
-	(*MergedFrom)(nil),           // 52: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 53: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 54: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 55: parley.conv.Ticket
-	(*Live)(nil),                 // 56: parley.conv.Live
-	(*SetContact)(nil),           // 57: parley.conv.SetContact
-	(*Record)(nil),               // 58: parley.conv.Record
-	(*Post)(nil),                 // 59: parley.conv.Post
-	(*Addition)(nil),             // 60: parley.conv.Addition
-	(*Choice)(nil),               // 61: parley.conv.Choice
-	(*ArticleCard)(nil),          // 62: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 63: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 64: parley.conv.Receive
-	(*Delivery)(nil),             // 65: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 66: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 67: parley.conv.Resend
-	(*Messaging)(nil),            // 68: parley.conv.Messaging
-	(*MailPeople)(nil),           // 69: parley.conv.MailPeople
-	(*Side)(nil),                 // 70: parley.conv.Side
-	(*SideOrigin)(nil),           // 71: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 72: parley.conv.SideThread
-	(*SidePost)(nil),             // 73: parley.conv.SidePost
-	(*SideReply)(nil),            // 74: parley.conv.SideReply
-	(*SideTicket)(nil),           // 75: parley.conv.SideTicket
-	(*Forward)(nil),              // 76: parley.conv.Forward
-	(*PostWithActions)(nil),      // 77: parley.conv.PostWithActions
-	(*Offer)(nil),                // 78: parley.conv.Offer
-	(*Accept)(nil),               // 79: parley.conv.Accept
-	(*Decline)(nil),              // 80: parley.conv.Decline
-	(*Holds)(nil),                // 81: parley.conv.Holds
-	(*Withdraw)(nil),             // 82: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 83: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 84: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 85: parley.conv.Reroute
-	(*Resolve)(nil),              // 86: parley.conv.Resolve
-	(*Reopen)(nil),               // 87: parley.conv.Reopen
-	(*End)(nil),                  // 88: parley.conv.End
-	(*Delete)(nil),               // 89: parley.conv.Delete
-	(*Restore)(nil),              // 90: parley.conv.Restore
-	(*Erase)(nil),                // 91: parley.conv.Erase
-	(*EraseOutdated)(nil),        // 92: parley.conv.EraseOutdated
-	(*Assign)(nil),               // 93: parley.conv.Assign
-	(*Unassign)(nil),             // 94: parley.conv.Unassign
-	(*Transfer)(nil),             // 95: parley.conv.Transfer
-	(*HandOver)(nil),             // 96: parley.conv.HandOver
-	(*Invite)(nil),               // 97: parley.conv.Invite
-	(*Leave)(nil),                // 98: parley.conv.Leave
-	(*SetStatus)(nil),            // 99: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 100: parley.conv.SetPriority
-	(*Skills)(nil),               // 101: parley.conv.Skills
-	(*Mute)(nil),                 // 102: parley.conv.Mute
-	(*Transcript)(nil),           // 103: parley.conv.Transcript
-	(*SendMail)(nil),             // 104: parley.conv.SendMail
-	(*Announce)(nil),             // 105: parley.conv.Announce
-	(*MailFailed)(nil),           // 106: parley.conv.MailFailed
-	(*Mail)(nil),                 // 107: parley.conv.Mail
-	(*ReplyFailed)(nil),          // 108: parley.conv.ReplyFailed
-	(*Banned)(nil),               // 109: parley.conv.Banned
-	(*Rate)(nil),                 // 110: parley.conv.Rate
-	(*Connected)(nil),            // 111: parley.conv.Connected
-	(*Disconnected)(nil),         // 112: parley.conv.Disconnected
-	(*Reply)(nil),                // 113: parley.conv.Reply
-	(*Event)(nil),                // 114: parley.conv.Event
-	(*BotAssigned)(nil),          // 115: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 116: parley.conv.HandedOver
-	(*BotState)(nil),             // 117: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 118: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 119: parley.conv.ToolStep
-	(*SentChange)(nil),           // 120: parley.conv.SentChange
-	(*ModelReasoning)(nil),       // 121: parley.conv.ModelReasoning
-	(*ToolCall)(nil),             // 122: parley.conv.ToolCall
-	(*CallTool)(nil),             // 123: parley.conv.CallTool
-	(*ToolResult)(nil),           // 124: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 125: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 126: parley.conv.Verify
-	(*VerificationStep)(nil),     // 127: parley.conv.VerificationStep
-	(*Verification)(nil),         // 128: parley.conv.Verification
-	(*RuleTimer)(nil),            // 129: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 130: parley.conv.RuleActed
-	(*RuleState)(nil),            // 131: parley.conv.RuleState
-	(*Clock)(nil),                // 132: parley.conv.Clock
-	(*Targets)(nil),              // 133: parley.conv.Targets
-	(*TargetsSet)(nil),           // 134: parley.conv.TargetsSet
-	(*Started)(nil),              // 135: parley.conv.Started
-	(*KindSet)(nil),              // 136: parley.conv.KindSet
-	(*Unattended)(nil),           // 137: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 138: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 139: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 140: parley.conv.Posted
-	(*Queued)(nil),               // 141: parley.conv.Queued
-	(*Overflow)(nil),             // 142: parley.conv.Overflow
-	(*Offered)(nil),              // 143: parley.conv.Offered
-	(*OfferEnded)(nil),           // 144: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 145: parley.conv.Assigned
-	(*Seeking)(nil),              // 146: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 147: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 148: parley.conv.Resolved
-	(*Reopened)(nil),             // 149: parley.conv.Reopened
-	(*Closed)(nil),               // 150: parley.conv.Closed
-	(*Unassigned)(nil),           // 151: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 152: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 153: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 154: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 155: parley.conv.Rated
-	(*RatingRequest)(nil),        // 156: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 157: parley.conv.RatingState
-	(*NotHeld)(nil),              // 158: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 159: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 160: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 161: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 162: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 163: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 164: parley.conv.ActionRefused
-	(*Muted)(nil),                // 165: parley.conv.Muted
-	(*MessageRef)(nil),           // 166: parley.conv.MessageRef
-	(*Redaction)(nil),            // 167: parley.conv.Redaction
-	(*TextRange)(nil),            // 168: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 169: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 170: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 171: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 172: parley.conv.MailPlanned
-	(*Joined)(nil),               // 173: parley.conv.Joined
-	(*Left)(nil),                 // 174: parley.conv.Left
-	(*Transferred)(nil),          // 175: parley.conv.Transferred
-	(*Marks)(nil),                // 176: parley.conv.Marks
-	(*Mark)(nil),                 // 177: parley.conv.Mark
-	(*View)(nil),                 // 178: parley.conv.View
-	(*State)(nil),                // 179: parley.conv.State
-	(*MailLedger)(nil),           // 180: parley.conv.MailLedger
-	(*MailRange)(nil),            // 181: parley.conv.MailRange
-	nil,                          // 182: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 183: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 184: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 185: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 186: parley.event.Actor
-	(*centre.Value)(nil),         // 187: parley.centre.Value
-	(centre.Style)(0),            // 188: parley.centre.Style
-	(*act.Action)(nil),           // 189: parley.act.Action
+	(*Quoted)(nil),               // 28: parley.conv.Quoted
+	(*Rank)(nil),                 // 29: parley.conv.Rank
+	(*Wait)(nil),                 // 30: parley.conv.Wait
+	(*Command)(nil),              // 31: parley.conv.Command
+	(*Import)(nil),               // 32: parley.conv.Import
+	(*PastEvent)(nil),            // 33: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 34: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 35: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 36: parley.conv.ExpectOwner
+	(*Start)(nil),                // 37: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 38: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 39: parley.conv.CreateTicket
+	(*Creation)(nil),             // 40: parley.conv.Creation
+	(*Link)(nil),                 // 41: parley.conv.Link
+	(*Merge)(nil),                // 42: parley.conv.Merge
+	(*Unmerge)(nil),              // 43: parley.conv.Unmerge
+	(*Merging)(nil),              // 44: parley.conv.Merging
+	(*Audience)(nil),             // 45: parley.conv.Audience
+	(*MergeChanges)(nil),         // 46: parley.conv.MergeChanges
+	(*StatusBeforeMerge)(nil),    // 47: parley.conv.StatusBeforeMerge
+	(*AddSource)(nil),            // 48: parley.conv.AddSource
+	(*MergeSource)(nil),          // 49: parley.conv.MergeSource
+	(*Merged)(nil),               // 50: parley.conv.Merged
+	(*Relay)(nil),                // 51: parley.conv.Relay
+	(*Show)(nil),                 // 52: parley.conv.Show
+	(*MergedFrom)(nil),           // 53: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 54: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 55: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 56: parley.conv.Ticket
+	(*Live)(nil),                 // 57: parley.conv.Live
+	(*SetContact)(nil),           // 58: parley.conv.SetContact
+	(*Record)(nil),               // 59: parley.conv.Record
+	(*Post)(nil),                 // 60: parley.conv.Post
+	(*Addition)(nil),             // 61: parley.conv.Addition
+	(*Choice)(nil),               // 62: parley.conv.Choice
+	(*ArticleCard)(nil),          // 63: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 64: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 65: parley.conv.Receive
+	(*Delivery)(nil),             // 66: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 67: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 68: parley.conv.Resend
+	(*Messaging)(nil),            // 69: parley.conv.Messaging
+	(*MailPeople)(nil),           // 70: parley.conv.MailPeople
+	(*Side)(nil),                 // 71: parley.conv.Side
+	(*SideOrigin)(nil),           // 72: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 73: parley.conv.SideThread
+	(*SidePost)(nil),             // 74: parley.conv.SidePost
+	(*SideReply)(nil),            // 75: parley.conv.SideReply
+	(*SideTicket)(nil),           // 76: parley.conv.SideTicket
+	(*Forward)(nil),              // 77: parley.conv.Forward
+	(*PostWithActions)(nil),      // 78: parley.conv.PostWithActions
+	(*Offer)(nil),                // 79: parley.conv.Offer
+	(*Accept)(nil),               // 80: parley.conv.Accept
+	(*Decline)(nil),              // 81: parley.conv.Decline
+	(*Holds)(nil),                // 82: parley.conv.Holds
+	(*Withdraw)(nil),             // 83: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 84: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 85: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 86: parley.conv.Reroute
+	(*Resolve)(nil),              // 87: parley.conv.Resolve
+	(*Reopen)(nil),               // 88: parley.conv.Reopen
+	(*End)(nil),                  // 89: parley.conv.End
+	(*Delete)(nil),               // 90: parley.conv.Delete
+	(*Restore)(nil),              // 91: parley.conv.Restore
+	(*Erase)(nil),                // 92: parley.conv.Erase
+	(*EraseOutdated)(nil),        // 93: parley.conv.EraseOutdated
+	(*Assign)(nil),               // 94: parley.conv.Assign
+	(*Unassign)(nil),             // 95: parley.conv.Unassign
+	(*Transfer)(nil),             // 96: parley.conv.Transfer
+	(*HandOver)(nil),             // 97: parley.conv.HandOver
+	(*Invite)(nil),               // 98: parley.conv.Invite
+	(*Leave)(nil),                // 99: parley.conv.Leave
+	(*SetStatus)(nil),            // 100: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 101: parley.conv.SetPriority
+	(*Skills)(nil),               // 102: parley.conv.Skills
+	(*Mute)(nil),                 // 103: parley.conv.Mute
+	(*Transcript)(nil),           // 104: parley.conv.Transcript
+	(*SendMail)(nil),             // 105: parley.conv.SendMail
+	(*Announce)(nil),             // 106: parley.conv.Announce
+	(*MailFailed)(nil),           // 107: parley.conv.MailFailed
+	(*Mail)(nil),                 // 108: parley.conv.Mail
+	(*ReplyFailed)(nil),          // 109: parley.conv.ReplyFailed
+	(*Banned)(nil),               // 110: parley.conv.Banned
+	(*Rate)(nil),                 // 111: parley.conv.Rate
+	(*Connected)(nil),            // 112: parley.conv.Connected
+	(*Disconnected)(nil),         // 113: parley.conv.Disconnected
+	(*Reply)(nil),                // 114: parley.conv.Reply
+	(*Event)(nil),                // 115: parley.conv.Event
+	(*BotAssigned)(nil),          // 116: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 117: parley.conv.HandedOver
+	(*BotState)(nil),             // 118: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 119: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 120: parley.conv.ToolStep
+	(*SentChange)(nil),           // 121: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 122: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 123: parley.conv.ToolCall
+	(*CallTool)(nil),             // 124: parley.conv.CallTool
+	(*ToolResult)(nil),           // 125: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 126: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 127: parley.conv.Verify
+	(*VerificationStep)(nil),     // 128: parley.conv.VerificationStep
+	(*Verification)(nil),         // 129: parley.conv.Verification
+	(*RuleTimer)(nil),            // 130: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 131: parley.conv.RuleActed
+	(*RuleState)(nil),            // 132: parley.conv.RuleState
+	(*Clock)(nil),                // 133: parley.conv.Clock
+	(*Targets)(nil),              // 134: parley.conv.Targets
+	(*TargetsSet)(nil),           // 135: parley.conv.TargetsSet
+	(*Started)(nil),              // 136: parley.conv.Started
+	(*KindSet)(nil),              // 137: parley.conv.KindSet
+	(*Unattended)(nil),           // 138: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 139: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 140: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 141: parley.conv.Posted
+	(*Queued)(nil),               // 142: parley.conv.Queued
+	(*Overflow)(nil),             // 143: parley.conv.Overflow
+	(*Offered)(nil),              // 144: parley.conv.Offered
+	(*OfferEnded)(nil),           // 145: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 146: parley.conv.Assigned
+	(*Seeking)(nil),              // 147: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 148: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 149: parley.conv.Resolved
+	(*Reopened)(nil),             // 150: parley.conv.Reopened
+	(*Closed)(nil),               // 151: parley.conv.Closed
+	(*Unassigned)(nil),           // 152: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 153: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 154: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 155: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 156: parley.conv.Rated
+	(*RatingRequest)(nil),        // 157: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 158: parley.conv.RatingState
+	(*NotHeld)(nil),              // 159: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 160: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 161: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 162: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 163: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 164: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 165: parley.conv.ActionRefused
+	(*Muted)(nil),                // 166: parley.conv.Muted
+	(*MessageRef)(nil),           // 167: parley.conv.MessageRef
+	(*Redaction)(nil),            // 168: parley.conv.Redaction
+	(*TextRange)(nil),            // 169: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 170: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 171: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 172: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 173: parley.conv.MailPlanned
+	(*Joined)(nil),               // 174: parley.conv.Joined
+	(*Left)(nil),                 // 175: parley.conv.Left
+	(*Transferred)(nil),          // 176: parley.conv.Transferred
+	(*Marks)(nil),                // 177: parley.conv.Marks
+	(*Mark)(nil),                 // 178: parley.conv.Mark
+	(*View)(nil),                 // 179: parley.conv.View
+	(*State)(nil),                // 180: parley.conv.State
+	(*MailLedger)(nil),           // 181: parley.conv.MailLedger
+	(*MailRange)(nil),            // 182: parley.conv.MailRange
+	nil,                          // 183: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 184: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 185: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 186: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 187: parley.event.Actor
+	(*centre.Value)(nil),         // 188: parley.centre.Value
+	(centre.Style)(0),            // 189: parley.centre.Style
+	(*act.Action)(nil),           // 190: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	183, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	29,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	36,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	31,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	59,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	78,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	79,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	80,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	81,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	82,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	83,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	86,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	87,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	88,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	93,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	94,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	110, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	156, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	111, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	112, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	84,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	85,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	184, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	185, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	95,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	96,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	123, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	126, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	125, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
-	99,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	100, // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	77,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	101, // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	102, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	97,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	98,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	57,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	166, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	167, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	109, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	55,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	103, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	106, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	104, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	73,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	74,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	75,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	105, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	64,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	66,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	67,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	184, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	30,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	37,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	32,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	60,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	79,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	80,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	81,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	82,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	83,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	84,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	87,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	88,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	89,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	94,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	95,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	111, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	157, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	112, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	113, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	85,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	86,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	185, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	186, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	96,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	97,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	124, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	127, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	126, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	100, // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	101, // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	78,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	102, // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	103, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	98,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	99,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	58,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	167, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	168, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	110, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	56,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	104, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	107, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	105, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	74,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	75,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	76,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	106, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	65,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	67,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	68,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
 	27,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	40,  // 52: parley.conv.Command.link:type_name -> parley.conv.Link
-	38,  // 53: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	89,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	90,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	56,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
-	41,  // 57: parley.conv.Command.merge:type_name -> parley.conv.Merge
-	42,  // 58: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
-	47,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
-	48,  // 60: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
-	48,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
-	48,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
-	50,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	53,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
-	51,  // 65: parley.conv.Command.show:type_name -> parley.conv.Show
-	91,  // 66: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	92,  // 67: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
-	37,  // 68: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	35,  // 69: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	135, // 70: parley.conv.Import.started:type_name -> parley.conv.Started
-	32,  // 71: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	33,  // 72: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	49,  // 73: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	186, // 74: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	114, // 75: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	187, // 76: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	155, // 77: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	183, // 78: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	188, // 79: parley.conv.Start.style:type_name -> parley.centre.Style
-	59,  // 80: parley.conv.Start.message:type_name -> parley.conv.Post
-	187, // 81: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 82: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	39,  // 83: parley.conv.Start.created:type_name -> parley.conv.Creation
-	187, // 84: parley.conv.Start.form:type_name -> parley.centre.Value
-	187, // 85: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	187, // 86: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 87: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	40,  // 88: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 89: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 90: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 91: parley.conv.Link.status:type_name -> parley.conv.Status
-	162, // 92: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	148, // 93: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	0,   // 94: parley.conv.StatusBeforeMerge.status:type_name -> parley.conv.Status
-	3,   // 95: parley.conv.StatusBeforeMerge.reason:type_name -> parley.conv.CloseReason
-	48,  // 96: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	44,  // 97: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	187, // 98: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
-	132, // 99: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	132, // 100: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	45,  // 101: parley.conv.MergeSource.changes:type_name -> parley.conv.MergeChanges
-	5,   // 102: parley.conv.MergeSource.reply_channel:type_name -> parley.conv.Channel
-	48,  // 103: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	59,  // 104: parley.conv.Relay.message:type_name -> parley.conv.Post
-	52,  // 105: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	44,  // 106: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	140, // 107: parley.conv.Show.reference:type_name -> parley.conv.Posted
-	60,  // 108: parley.conv.Show.quotation:type_name -> parley.conv.Addition
-	5,   // 109: parley.conv.MergedFrom.reply_channel:type_name -> parley.conv.Channel
-	54,  // 110: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	59,  // 111: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	187, // 112: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	187, // 113: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	58,  // 114: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	58,  // 115: parley.conv.SetContact.taken:type_name -> parley.conv.Record
-	26,  // 116: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	61,  // 117: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	62,  // 118: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	52,  // 119: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	63,  // 120: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	69,  // 121: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	76,  // 122: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	60,  // 123: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	20,  // 124: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	59,  // 125: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 126: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	65,  // 127: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	63,  // 128: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	65,  // 129: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	71,  // 130: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	54,  // 131: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	54,  // 132: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	21,  // 133: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	71,  // 134: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	59,  // 135: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	54,  // 136: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	71,  // 137: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	59,  // 138: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	72,  // 139: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	59,  // 140: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	189, // 141: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	164, // 142: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 143: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	187, // 144: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
-	187, // 145: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
-	0,   // 146: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	183, // 147: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 148: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 149: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	181, // 150: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
-	189, // 151: parley.conv.Reply.action:type_name -> parley.act.Action
-	48,  // 152: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	135, // 153: parley.conv.Event.started:type_name -> parley.conv.Started
-	140, // 154: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	145, // 155: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	151, // 156: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	115, // 157: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	116, // 158: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	148, // 159: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	149, // 160: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	150, // 161: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	155, // 162: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	156, // 163: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	141, // 164: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	143, // 165: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	144, // 166: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	146, // 167: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	147, // 168: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	152, // 169: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	153, // 170: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	154, // 171: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	57,  // 172: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	159, // 173: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	160, // 174: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	161, // 175: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	184, // 176: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	185, // 177: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	162, // 178: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	163, // 179: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	101, // 180: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	164, // 181: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	130, // 182: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	129, // 183: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	37,  // 184: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	134, // 185: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	166, // 186: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	167, // 187: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	165, // 188: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	89,  // 189: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	90,  // 190: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	91,  // 191: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	170, // 192: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	137, // 193: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	171, // 194: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	173, // 195: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	174, // 196: parley.conv.Event.left:type_name -> parley.conv.Left
-	175, // 197: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	49,  // 198: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	49,  // 199: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	109, // 200: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	136, // 201: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	172, // 202: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	107, // 203: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	108, // 204: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
-	65,  // 205: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 206: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 207: parley.conv.Event.linked:type_name -> parley.conv.Link
-	158, // 208: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	169, // 209: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	139, // 210: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	138, // 211: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 212: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 213: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	48,  // 214: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	53,  // 215: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	13,  // 216: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 217: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	118, // 218: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	119, // 219: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 220: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 221: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 222: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	121, // 223: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 224: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 225: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 226: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	129, // 227: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	187, // 228: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 229: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 230: parley.conv.Clock.result:type_name -> parley.conv.Result
-	132, // 231: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	132, // 232: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	133, // 233: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	132, // 234: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	188, // 235: parley.conv.Started.style:type_name -> parley.centre.Style
-	157, // 236: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 237: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 238: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 239: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 240: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 241: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	188, // 242: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 243: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	61,  // 244: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	62,  // 245: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	52,  // 246: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	54,  // 247: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	63,  // 248: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	69,  // 249: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	70,  // 250: parley.conv.Posted.side:type_name -> parley.conv.Side
-	119, // 251: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	121, // 252: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	127, // 253: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	60,  // 254: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 255: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	142, // 256: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 257: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 258: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 259: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 260: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 261: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 262: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 263: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	156, // 264: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 265: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	189, // 266: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	166, // 267: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	168, // 268: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 269: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 270: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 271: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	182, // 272: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	188, // 273: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 274: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 275: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 276: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 277: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	48,  // 278: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 279: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 280: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	140, // 281: parley.conv.View.last:type_name -> parley.conv.Posted
-	157, // 282: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 283: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 284: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 285: parley.conv.View.rank:type_name -> parley.conv.Rank
-	176, // 286: parley.conv.View.marks:type_name -> parley.conv.Marks
-	187, // 287: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 288: parley.conv.View.channel:type_name -> parley.conv.Channel
-	68,  // 289: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	117, // 290: parley.conv.View.bot:type_name -> parley.conv.BotState
-	122, // 291: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	120, // 292: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	128, // 293: parley.conv.View.verification:type_name -> parley.conv.Verification
-	170, // 294: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	58,  // 295: parley.conv.View.record:type_name -> parley.conv.Record
-	72,  // 296: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	133, // 297: parley.conv.View.targets:type_name -> parley.conv.Targets
-	188, // 298: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 299: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 300: parley.conv.State.links:type_name -> parley.conv.Link
-	48,  // 301: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 302: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 303: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 304: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 305: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 306: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 307: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 308: parley.conv.State.rank:type_name -> parley.conv.Rank
-	146, // 309: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	157, // 310: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	140, // 311: parley.conv.State.last:type_name -> parley.conv.Posted
-	187, // 312: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 313: parley.conv.State.channel:type_name -> parley.conv.Channel
-	68,  // 314: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	117, // 315: parley.conv.State.bot:type_name -> parley.conv.BotState
-	122, // 316: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	120, // 317: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	128, // 318: parley.conv.State.verification:type_name -> parley.conv.Verification
-	170, // 319: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	58,  // 320: parley.conv.State.record:type_name -> parley.conv.Record
-	180, // 321: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	72,  // 322: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 323: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	133, // 324: parley.conv.State.targets:type_name -> parley.conv.Targets
-	131, // 325: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	46,  // 326: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
-	181, // 327: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
-	181, // 328: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	177, // 329: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	330, // [330:330] is the sub-list for method output_type
-	330, // [330:330] is the sub-list for method input_type
-	330, // [330:330] is the sub-list for extension type_name
-	330, // [330:330] is the sub-list for extension extendee
-	0,   // [0:330] is the sub-list for field type_name
+	28,  // 52: parley.conv.Command.quoted:type_name -> parley.conv.Quoted
+	41,  // 53: parley.conv.Command.link:type_name -> parley.conv.Link
+	39,  // 54: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	90,  // 55: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	91,  // 56: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	57,  // 57: parley.conv.Command.live:type_name -> parley.conv.Live
+	42,  // 58: parley.conv.Command.merge:type_name -> parley.conv.Merge
+	43,  // 59: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
+	48,  // 60: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	49,  // 61: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	49,  // 62: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	49,  // 63: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	51,  // 64: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	54,  // 65: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	52,  // 66: parley.conv.Command.show:type_name -> parley.conv.Show
+	92,  // 67: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	93,  // 68: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
+	38,  // 69: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	36,  // 70: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	136, // 71: parley.conv.Import.started:type_name -> parley.conv.Started
+	33,  // 72: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	34,  // 73: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	50,  // 74: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	187, // 75: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	115, // 76: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	188, // 77: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	156, // 78: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	184, // 79: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	189, // 80: parley.conv.Start.style:type_name -> parley.centre.Style
+	60,  // 81: parley.conv.Start.message:type_name -> parley.conv.Post
+	188, // 82: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 83: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	40,  // 84: parley.conv.Start.created:type_name -> parley.conv.Creation
+	188, // 85: parley.conv.Start.form:type_name -> parley.centre.Value
+	188, // 86: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	188, // 87: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 88: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	41,  // 89: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 90: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 91: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 92: parley.conv.Link.status:type_name -> parley.conv.Status
+	163, // 93: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	149, // 94: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	0,   // 95: parley.conv.StatusBeforeMerge.status:type_name -> parley.conv.Status
+	3,   // 96: parley.conv.StatusBeforeMerge.reason:type_name -> parley.conv.CloseReason
+	49,  // 97: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	45,  // 98: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	188, // 99: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
+	133, // 100: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	133, // 101: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	46,  // 102: parley.conv.MergeSource.changes:type_name -> parley.conv.MergeChanges
+	5,   // 103: parley.conv.MergeSource.reply_channel:type_name -> parley.conv.Channel
+	49,  // 104: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	60,  // 105: parley.conv.Relay.message:type_name -> parley.conv.Post
+	53,  // 106: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	45,  // 107: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	141, // 108: parley.conv.Show.reference:type_name -> parley.conv.Posted
+	61,  // 109: parley.conv.Show.quotation:type_name -> parley.conv.Addition
+	5,   // 110: parley.conv.MergedFrom.reply_channel:type_name -> parley.conv.Channel
+	55,  // 111: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	60,  // 112: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	188, // 113: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	188, // 114: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	59,  // 115: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	59,  // 116: parley.conv.SetContact.taken:type_name -> parley.conv.Record
+	26,  // 117: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	62,  // 118: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	63,  // 119: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	53,  // 120: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	64,  // 121: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	70,  // 122: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	77,  // 123: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	61,  // 124: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	20,  // 125: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	60,  // 126: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 127: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	66,  // 128: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	64,  // 129: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	66,  // 130: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	72,  // 131: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	55,  // 132: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	55,  // 133: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	21,  // 134: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	72,  // 135: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	60,  // 136: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	55,  // 137: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	72,  // 138: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	60,  // 139: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	73,  // 140: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	60,  // 141: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	190, // 142: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	165, // 143: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 144: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	188, // 145: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
+	188, // 146: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
+	0,   // 147: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	184, // 148: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 149: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 150: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	182, // 151: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
+	190, // 152: parley.conv.Reply.action:type_name -> parley.act.Action
+	49,  // 153: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	136, // 154: parley.conv.Event.started:type_name -> parley.conv.Started
+	141, // 155: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	146, // 156: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	152, // 157: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	116, // 158: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	117, // 159: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	149, // 160: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	150, // 161: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	151, // 162: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	156, // 163: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	157, // 164: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	142, // 165: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	144, // 166: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	145, // 167: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	147, // 168: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	148, // 169: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	153, // 170: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	154, // 171: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	155, // 172: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	58,  // 173: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	160, // 174: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	161, // 175: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	162, // 176: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	185, // 177: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	186, // 178: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	163, // 179: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	164, // 180: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	102, // 181: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	165, // 182: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	131, // 183: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	130, // 184: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	38,  // 185: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	135, // 186: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	167, // 187: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	168, // 188: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	166, // 189: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	90,  // 190: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	91,  // 191: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	92,  // 192: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	171, // 193: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	138, // 194: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	172, // 195: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	174, // 196: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	175, // 197: parley.conv.Event.left:type_name -> parley.conv.Left
+	176, // 198: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	50,  // 199: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	50,  // 200: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	110, // 201: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	137, // 202: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	173, // 203: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	108, // 204: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	109, // 205: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
+	66,  // 206: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 207: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	28,  // 208: parley.conv.Event.quoted:type_name -> parley.conv.Quoted
+	41,  // 209: parley.conv.Event.linked:type_name -> parley.conv.Link
+	159, // 210: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	170, // 211: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	140, // 212: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	139, // 213: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	44,  // 214: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	44,  // 215: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	49,  // 216: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	54,  // 217: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	13,  // 218: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 219: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	119, // 220: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	120, // 221: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 222: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 223: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 224: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	122, // 225: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 226: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 227: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 228: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	130, // 229: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	188, // 230: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 231: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 232: parley.conv.Clock.result:type_name -> parley.conv.Result
+	133, // 233: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	133, // 234: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	134, // 235: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	133, // 236: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	189, // 237: parley.conv.Started.style:type_name -> parley.centre.Style
+	158, // 238: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 239: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	41,  // 240: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 241: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 242: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 243: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	189, // 244: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 245: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	62,  // 246: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	63,  // 247: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	53,  // 248: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	55,  // 249: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	64,  // 250: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	70,  // 251: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	71,  // 252: parley.conv.Posted.side:type_name -> parley.conv.Side
+	120, // 253: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	122, // 254: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	128, // 255: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	61,  // 256: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	29,  // 257: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	143, // 258: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 259: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 260: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 261: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 262: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 263: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 264: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 265: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	157, // 266: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 267: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	190, // 268: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	167, // 269: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	169, // 270: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 271: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 272: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 273: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	183, // 274: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	189, // 275: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 276: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 277: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 278: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 279: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	49,  // 280: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	44,  // 281: parley.conv.View.merging:type_name -> parley.conv.Merging
+	35,  // 282: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	141, // 283: parley.conv.View.last:type_name -> parley.conv.Posted
+	158, // 284: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 285: parley.conv.View.kind:type_name -> parley.conv.Kind
+	41,  // 286: parley.conv.View.links:type_name -> parley.conv.Link
+	29,  // 287: parley.conv.View.rank:type_name -> parley.conv.Rank
+	177, // 288: parley.conv.View.marks:type_name -> parley.conv.Marks
+	188, // 289: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 290: parley.conv.View.channel:type_name -> parley.conv.Channel
+	69,  // 291: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	118, // 292: parley.conv.View.bot:type_name -> parley.conv.BotState
+	123, // 293: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	121, // 294: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	129, // 295: parley.conv.View.verification:type_name -> parley.conv.Verification
+	171, // 296: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	59,  // 297: parley.conv.View.record:type_name -> parley.conv.Record
+	73,  // 298: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	134, // 299: parley.conv.View.targets:type_name -> parley.conv.Targets
+	189, // 300: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 301: parley.conv.State.kind:type_name -> parley.conv.Kind
+	41,  // 302: parley.conv.State.links:type_name -> parley.conv.Link
+	49,  // 303: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	44,  // 304: parley.conv.State.merging:type_name -> parley.conv.Merging
+	35,  // 305: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 306: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 307: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 308: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 309: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	29,  // 310: parley.conv.State.rank:type_name -> parley.conv.Rank
+	147, // 311: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	158, // 312: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	141, // 313: parley.conv.State.last:type_name -> parley.conv.Posted
+	188, // 314: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 315: parley.conv.State.channel:type_name -> parley.conv.Channel
+	69,  // 316: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	118, // 317: parley.conv.State.bot:type_name -> parley.conv.BotState
+	123, // 318: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	121, // 319: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	129, // 320: parley.conv.State.verification:type_name -> parley.conv.Verification
+	171, // 321: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	59,  // 322: parley.conv.State.record:type_name -> parley.conv.Record
+	181, // 323: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	73,  // 324: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 325: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	134, // 326: parley.conv.State.targets:type_name -> parley.conv.Targets
+	132, // 327: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	47,  // 328: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
+	182, // 329: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
+	182, // 330: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	178, // 331: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	332, // [332:332] is the sub-list for method output_type
+	332, // [332:332] is the sub-list for method input_type
+	332, // [332:332] is the sub-list for extension type_name
+	332, // [332:332] is the sub-list for extension extendee
+	0,   // [0:332] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -18989,7 +19073,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		return
 	}
 	file_engine_msg_conv_declaration_proto_init()
-	file_engine_msg_conv_conv_proto_msgTypes[4].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[5].OneofWrappers = []any{
 		(*Command_Start)(nil),
 		(*Command_Import)(nil),
 		(*Command_Post)(nil),
@@ -19040,6 +19124,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_ReportDelivery)(nil),
 		(*Command_Resend)(nil),
 		(*Command_KeepOriginal)(nil),
+		(*Command_Quoted)(nil),
 		(*Command_Link)(nil),
 		(*Command_CreateTicket)(nil),
 		(*Command_Delete)(nil),
@@ -19058,7 +19143,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_EraseOutdated)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[88].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[89].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Assigned)(nil),
@@ -19113,6 +19198,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_ReplyFailed)(nil),
 		(*Event_Delivery)(nil),
 		(*Event_OriginalKept)(nil),
+		(*Event_Quoted)(nil),
 		(*Event_Linked)(nil),
 		(*Event_NotHeld)(nil),
 		(*Event_OwnerLost)(nil),
@@ -19129,7 +19215,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      26,
-			NumMessages:   157,
+			NumMessages:   158,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -278,6 +278,15 @@ func (t *taken) once(ctx context.Context, to *conv.View) error {
 	case err != nil:
 		return err
 	}
+	return t.finish(ctx)
+}
+
+// finish does what needs the conversation that has the messages. The original comes last, because it shows a
+// later delivery of the same e-mail that nothing is left to do.
+func (t *taken) finish(ctx context.Context) error {
+	if err := t.recordQuotations(ctx); err != nil {
+		return err
+	}
 	return t.keepOriginal(ctx)
 }
 

@@ -1,10 +1,14 @@
 package intake
 
 import (
+	"context"
 	"slices"
 
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // quotedConversations returns the conversations whose e-mails this one answers, and may therefore quote.
@@ -25,4 +29,24 @@ func (t *taken) quotesAnother(to *conv.View) bool {
 	return slices.ContainsFunc(t.quotedConversations(), func(c id.ID) bool {
 		return c != id.FromBytes(to.GetId()) || to.GetStatus() == conv.Status_CLOSED && len(to.GetMergedInto()) == 0
 	})
+}
+
+// recordQuotations tells the conversations that the e-mail answers which other one has got it, so that
+// their erasure finds what it quotes. Errors: those of failure.
+func (t *taken) recordQuotations(ctx context.Context) error {
+	if t.joined.IsZero() || t.Service.Backend.ClusterVersion() < conversation.QuotedSince {
+		return nil
+	}
+	key := t.Service.Backend.Derive("quoted in", t.joined.Bytes())
+	record := &conv.Command{Body: &conv.Command_Quoted{Quoted: &conv.Quoted{Conversation: t.joined.Bytes()}}}
+	for _, c := range t.quotedConversations() {
+		if c == t.joined {
+			continue
+		}
+		_, err := t.Service.AskAsSystem(ctx, id.Ref{Kind: id.Conversation, ID: c}, service.HashedKey(key.Bytes()), record)
+		if err != nil && err.Code != protocol.NotFound {
+			return failure(err)
+		}
+	}
+	return nil
 }

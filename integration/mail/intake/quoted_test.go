@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
@@ -25,10 +26,11 @@ func (r *rig) found(word string) int {
 
 func TestAnErasureMasksQuotationsAndKeepsTheWordsOfOthers(t *testing.T) {
 	const (
-		carl   = "carl@carrier.example"
-		reply  = "We send the boots to Zaunkoenigweg 12 on Monday."
-		inline = "> " + reply + "\n\nOur driver is ill.\n\n> They pinch my bunions.\n\nCarl of Speedy"
-		answer = "Our driver is ill.\n\n-- \nCarl of Speedy\n\nOn Monday, Shop <help@shop.example> wrote:\n" +
+		carl     = "carl@carrier.example"
+		reply    = "We send the boots to Zaunkoenigweg 12 on Monday."
+		stranger = "sam@example.net"
+		inline   = "> " + reply + "\n\nOur driver is ill.\n\n> They pinch my bunions.\n\nCarl of Speedy"
+		answer   = "Our driver is ill.\n\n-- \nCarl of Speedy\n\nOn Monday, Shop <help@shop.example> wrote:\n" +
 			"> We send the boots to\n> Zaunkoenigweg 12 on Monday.\n>\n" +
 			"> On Sunday, Ann Quellberg <ann@example.org> wrote:\n>> They pinch my bunions.\n"
 	)
@@ -39,7 +41,9 @@ func TestAnErasureMasksQuotationsAndKeepsTheWordsOfOthers(t *testing.T) {
 		onlyConversation bool // is erased, and not its customer
 	}{
 		{name: "somebody in copy", from: carl, body: answer},
-		{name: "somebody in copy, before the upgrade", from: carl, body: answer, version: 7},
+		{name: "somebody in copy, before the upgrade", from: carl, body: answer, version: conversation.QuotedSince - 1},
+		{name: "a stranger", from: stranger, body: answer, onlyConversation: true},
+		{name: "a stranger, between own lines", from: stranger, body: inline},
 		{name: "somebody in copy, in a new e-mail", from: carl, body: answer, withoutToken: true},
 		{name: "a long quotation", from: carl, body: answer + strings.Repeat(">> and so on\n", 1000)},
 		{name: "between own lines", from: carl, body: inline},

@@ -157,7 +157,7 @@ func (t *taken) sideReply(ctx context.Context, origin *conv.View) error {
 	if err != nil {
 		return err
 	}
-	return t.keepOriginal(ctx)
+	return t.finish(ctx)
 }
 
 // lastBlindCopy returns the seq of the last reply that the sender has got in BCC.
@@ -239,7 +239,7 @@ func (t *taken) repeatedInSide(ctx context.Context) (bool, error) {
 			return false, err
 		}
 		if whole {
-			return true, t.keepOriginal(ctx)
+			return true, t.finish(ctx)
 		}
 		next = append(next, id.FromBytes(v.MergedInto), id.FromBytes(v.SideTicket))
 		next = append(next, found.formerTargets...)
