@@ -30,7 +30,7 @@ var notArchived = map[string]string{
 	"browsers":                                    "State.browsers State.device State.network Event.customer_connected Event.customer_disconnected Event.customer_left",
 	"what was erased":                             "State.erased_at Event.erased",
 	"deleted conversations and messages":          "Posted.deleted Event.message_deleted Event.deleted Event.restored",
-	"the originals and headers of e-mails":        "Posted.mail_id Posted.people Event.original_kept Event.quoted",
+	"the originals and headers of e-mails":        "Posted.mail_id Posted.people Posted.wants_email Event.original_kept Event.quoted",
 	"how a reply was sent":                        "Posted.sent_by Posted.answer Posted.article Posted.mailed Posted.reply Event.reply_failed Posted.template Posted.keys Event.mail_planned Event.mail Event.delivery",
 	"the times and notices of messaging channels": "Posted.sent_at Posted.notice",
 	"buttons":           "Posted.choices Posted.value Posted.asks_rating Posted.detected_language",
