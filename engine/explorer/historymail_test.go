@@ -35,6 +35,8 @@ func (h *history) checkMailed() error {
 			switch {
 			case body.GetUnmerged().GetSource() != nil:
 				delete(waiting, id.FromBytes(body.GetUnmerged().Conversation))
+			case body.GetSourceUpdated() != nil && !body.GetSourceUpdated().OwesReply: // the source is deleted
+				delete(waiting, id.FromBytes(body.GetSourceUpdated().Conversation))
 			case body.GetResolved() != nil:
 				clear(waiting)
 			case p.Kind() == conv.Reference && p.Awaits && h.isEmail(conversation.Referenced(&e)):
