@@ -265,8 +265,10 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await Lindiwe.connect();
   await account('right', 'offers@shop.example'); // the server refuses each e-mail of this sender for good
   const failed = [await answered('Ben'), await answered('Dora'), await answered('Emil')];
+  await Lindiwe.call('resolve', { conv: failed[0] });
   await centre.pass(20_000);
   for (const conv of failed) await until(async () => (await row(conv)).mail_failed_at, 'the e-mail has failed');
+  await until(async () => (await row(failed[0])).status === 'open', 'the resolved ticket is back with its agent');
   await account('wrong');
   const late = await answered('Cleo');
   await centre.pass(20_000);
@@ -321,9 +323,12 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
     'static',
     'styles of the settings stay there',
   );
-  await shot(boss, 'card');
+  const reply = page.locator('.m.out', { hasText: 'It is on its way, Ben.' });
+  await reply.getByText('Saved, not delivered').waitFor();
+  await look('card', page.locator('.log').getByText('The reply has not reached the customer'));
   await page.getByRole('button', { name: 'Send now' }).click();
   assert.match(await mail(earlier + 3), /It is on its way, Ben/);
+  await reply.getByText('Sent by e-mail').waitFor();
   await page.getByText('Replies could not be sent by e-mail.').waitFor({ state: 'detached' });
   await page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
   await problems.getByRole('button', { name: 'Send all now' }).click();
