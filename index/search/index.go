@@ -48,7 +48,7 @@ type Options struct {
 const Name = "search"
 
 // format numbers the fields of documents and the way in which their terms are made. An index of another format is rebuilt.
-const format = 6
+const format = 7
 
 const (
 	// A conversation is written as a whole, so not at each message: when it has ended (see weight), when it has not changed for
