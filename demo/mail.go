@@ -37,7 +37,8 @@ func ConnectMail(ctx context.Context, to Asker, c *centre.Config, account MailAc
 		if c.Inbox(inbox) == nil || old != nil && !isDemoAccount(old.Smtp, address) {
 			continue
 		}
-		box := &centre.Mailbox{Id: inbox.Bytes(), Smtp: &centre.Smtp{From: address}}
+		push := &centre.MailPush{CheckedBy: centre.CheckedByNone}
+		box := &centre.Mailbox{Id: inbox.Bytes(), Smtp: &centre.Smtp{From: address}, Push: push}
 		if old != nil {
 			box = event.Clone(old)
 		} else if err := ask(ctx, to, Org, askForRatings(c.Inbox(inbox))); err != nil {
@@ -46,7 +47,7 @@ func ConnectMail(ctx context.Context, to Asker, c *centre.Config, account MailAc
 		box.Smtp.Server = &centre.MailServer{
 			Host: MailHost, Port: int32(account.Port), Security: centre.MailPlain,
 		}
-		box.Push = &centre.MailPush{Secret: account.Secret, CheckedBy: centre.CheckedByNone}
+		box.Push = &centre.MailPush{Secret: account.Secret, CheckedBy: box.Push.GetCheckedBy()}
 		if proto.Equal(box, old) { // another node was first
 			continue
 		}
