@@ -141,7 +141,12 @@ func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.
 		return entity.Outcome{}, err
 	}
 	if own && email == s.email {
-		return s.confirm("", email, env), nil
+		// A conversation from before the card got this address may have a mistyped one.
+		out := s.confirm("", email, env)
+		if env.ClusterVersion >= 3 {
+			out.Effects = append(out.Effects, s.show(&conv.SetContact{Email: email}, s.name, email, env)...)
+		}
+		return out, nil
 	}
 	name, email = s.news(name, email)
 	if name == "" && email == "" {
