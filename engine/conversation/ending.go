@@ -16,8 +16,8 @@ import (
 // MaxUndo is the longest time for which a resolution can be undone.
 const MaxUndo = time.Minute
 
-// undoTimeSince is the cluster version from which a resolution records how long it could be undone.
-const undoTimeSince = 8
+// UndoTimeSince is the cluster version from which a resolution records how long it could be undone.
+const UndoTimeSince = 8
 
 // resolve ends the work on a conversation (T13). The owner may do so, and supervisors also while it waits. With a delay it takes
 // effect later: until then reopen undoes it, and so does a message of the customer.
@@ -44,7 +44,7 @@ func (d *draft) resolve(who *centre.Agent, c *conv.Resolve) error {
 				d.emit(&conv.Event{Body: &conv.Event_Unattended{Unattended: &conv.Unattended{Until: d.replyBy(d.queue)}}})
 			}
 			scheduled := &conv.ResolveScheduled{At: d.after(after)}
-			if d.env.ClusterVersion >= undoTimeSince {
+			if d.env.ClusterVersion >= UndoTimeSince {
 				scheduled.RequestedAt = d.now()
 			}
 			d.emit(&conv.Event{Body: &conv.Event_ResolveScheduled{ResolveScheduled: scheduled}})

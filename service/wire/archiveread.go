@@ -315,7 +315,11 @@ func (r *archiveReader) statusSet(e *protocol.ArchivedEvent) *conv.StatusSet {
 
 func (r *archiveReader) resolved(e *protocol.ArchivedEvent) *conv.Resolved {
 	by := archivedWord(r, "reason", closeReasons, e.Value)
-	return &conv.Resolved{By: by, Survey: e.Survey, UndoMs: max(0, e.UndoMS)}
+	resolved := &conv.Resolved{By: by, Survey: e.Survey}
+	if e.UndoMS > 0 && r.supportsSince(conversation.UndoTimeSince, "the times for undoing resolutions") {
+		resolved.UndoMs = e.UndoMS
+	}
+	return resolved
 }
 
 func (r *archiveReader) reopened(e *protocol.ArchivedEvent) *conv.Reopened {
