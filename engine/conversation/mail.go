@@ -176,7 +176,9 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 		d.codeFailed(m)
 	}
 	if m.Again && end.Upto < m.Upto && !d.mailStopped() { // the replies did not fit into one e-mail
-		d.mailEffect(&conv.Mail{Kind: m.Kind, To: m.To, After: end.Upto, Upto: m.Upto, At: d.now(), Again: true}, d.env.Self.ID)
+		d.mailEffect(&conv.Mail{
+			Kind: m.Kind, To: m.To, After: end.Upto, Upto: m.Upto, At: d.now(), Again: true, AnswersEmail: m.AnswersEmail,
+		}, d.env.Self.ID)
 	}
 }
 
@@ -232,7 +234,10 @@ func (d *draft) sendMail(who *centre.Agent) error {
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: &conv.Mail{State: conv.MailState_MAIL_DELAYED, Next: d.now(), Again: true}}})
 	for _, r := range unsent {
-		d.requestMail(&conv.Mail{Kind: conv.MailKind_UNREAD, To: d.email, After: r.After, Upto: r.Upto, Again: true}, d.env.Self.ID)
+		d.requestMail(&conv.Mail{
+			Kind: conv.MailKind_UNREAD, To: d.email, After: r.After, Upto: r.Upto, Again: true,
+			AnswersEmail: d.emailReplies.GetUpto() > r.After,
+		}, d.env.Self.ID)
 	}
 	if !again {
 		d.mailEffect(&conv.Mail{Kind: conv.MailKind_HURRY}, d.env.NewID())

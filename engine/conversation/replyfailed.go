@@ -34,7 +34,16 @@ func (d *draft) isUnarrivedReply(m *conv.MessageRef) bool {
 		known := d.delivery(m.Seq)
 		return known != nil && (known.State <= conv.DeliveryState_DELIVERY_LATE || Undelivered(known))
 	}
-	return m.Pub > d.repliesAfter() && m.Pub > d.readTo || d.isUnsent(m.Pub)
+	return m.Pub > max(d.mail.sent, d.answerReadTo()) || d.isUnsent(m.Pub)
+}
+
+// answerReadTo returns the public number up to which the customer has read in the chat. It leaves out the replies to
+// an e-mail, which an open tab marks as seen although the customer expects them in the mailbox.
+func (d *draft) answerReadTo() uint64 {
+	if d.emailReplies.GetUpto() > d.answerAfter {
+		return min(d.readTo, d.emailReplies.After)
+	}
+	return d.readTo
 }
 
 // isUnsent reports whether the e-mail with a reply has failed, and has not been sent again.
@@ -53,7 +62,7 @@ func (d *draft) replyDeleted() {
 // mailNotDelivered handles an e-mail with replies that has failed for good. Nobody needs to act if it had only
 // automatic messages, or if the customer has read the replies in the chat.
 func (d *draft) mailNotDelivered(m *conv.Mail) {
-	if m.After < d.answerUpto && d.readTo < min(m.Upto, d.answerUpto) {
+	if m.After < d.answerUpto && (m.AnswersEmail || d.readTo < min(m.Upto, d.answerUpto)) {
 		d.failReply(&conv.ReplyFailed{UnansweredSince: d.now()})
 	}
 }
@@ -63,7 +72,8 @@ func (d *draft) mailNotDelivered(m *conv.Mail) {
 // been corrected since. So it counts unless a copy or a transcript has gone to that address.
 func (d *draft) mailReturned(to string) {
 	isRecipient := func(address string) bool { return strings.EqualFold(address, to) }
-	toOthers := len(d.mail.transcripts) > 0 || slices.ContainsFunc(slices.Concat(d.copies, d.blindCopied), isRecipient)
+	copied := slices.Concat(d.copies, d.copied, d.blindCopied)
+	toOthers := len(d.mail.transcripts) > 0 || slices.ContainsFunc(copied, isRecipient)
 	if toOthers && !isRecipient(d.email) {
 		return
 	}
@@ -71,7 +81,7 @@ func (d *draft) mailReturned(to string) {
 	if d.mail.sending && d.mail.next == 0 && isRecipient(d.email) { // a bounce can overtake the verdict
 		upto = d.answerUpto
 	}
-	after := max(d.answerAfter, d.readTo)
+	after := max(d.answerAfter, d.answerReadTo())
 	if after < upto && !d.isUnsent(upto) {
 		d.failReply(&conv.ReplyFailed{UnansweredSince: d.now(), Returned: &conv.MailRange{After: after, Upto: upto}})
 	}
@@ -89,10 +99,16 @@ func (d *draft) deliveryFailed(failed *conv.Delivery) {
 }
 
 // failReply records that the customer lacks an answer, tells the agent, and returns the conversation to their work or
-// to its queue. A closed conversation stays closed, so only the agent's notice and the list of unsent replies have it.
+// to its queue. That undoes its merge. Any other closed conversation stays closed, so only the agent's notice and the
+// list of unsent replies have it.
 func (d *draft) failReply(failure *conv.ReplyFailed) {
 	if d.env.ClusterVersion < replyFailedSince || d.mailStopped() || d.muted {
 		return
+	}
+	if d.isMerged() { // the target does not know that a reply is owed
+		d.leaveTarget(d.mergedInto, d.merging.GetAttempt(), id.ID{})
+		d.actor = event.System
+		d.resume(&conv.MergeSource{UnansweredSince: failure.UnansweredSince})
 	}
 	if d.status == conv.Status_CLOSED {
 		failure.UnansweredSince = 0
@@ -132,6 +148,9 @@ func (c *core) settleFailedReply(body *conv.Event) {
 	switch {
 	case mailedAgain, sentAgain:
 		c.replyFailed, c.unansweredSince = false, 0
+		if len(c.awaiting) > 0 { // somebody in copy, or the customer of a source, has written since
+			c.unansweredSince = c.awaiting[0]
+		}
 	case decided, c.lastByCustomer, c.unansweredSince == 0:
 		c.replyFailed = false
 	}

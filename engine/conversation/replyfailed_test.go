@@ -86,7 +86,7 @@ func TestT40AFailedReplyReturnsTheTicket(t *testing.T) {
 				if v := k.s.View(); v.UnansweredSince != k.now.UnixMilli() || v.MailFailedAt == 0 {
 					t.Errorf("unanswered since %d, failed at %d", v.UnansweredSince, v.MailFailedAt)
 				}
-				k.do(event.Agent(ana), &conv.Command{Body: &conv.Command_SendMail{SendMail: &conv.SendMail{}}})
+				k.do(event.Agent(ana), sendNow)
 				if again := k.mail(); !again.GetAgain() || k.s.View().UnansweredSince != 0 {
 					t.Errorf("sent again: %v, unanswered since %d", again, k.s.View().UnansweredSince)
 				}
@@ -201,5 +201,32 @@ func TestT33ARestoredTicketWaitsAgain(t *testing.T) {
 	k.waitsIn(t, sales)
 	if since := k.s.View().UnansweredSince; since != began.UnixMilli() {
 		t.Errorf("unanswered since %d, want the time of the customer's message", since)
+	}
+}
+
+// An open tab marks the reply as seen, but a customer who has written an e-mail looks into the mailbox.
+func TestT40AFailedReplyToAnEmailReturnsTheChat(t *testing.T) {
+	k := opened(t, centre.Style_LIVE_RETURN)
+	k.cfg.Mailboxes = sending
+	k.do(customer, &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "Any news?", Via: "email"}}})
+	k.s.Mark(customer, 0, k.do(event.Agent(ana), say("It has left.")).Pub)
+	k.do(event.Agent(ana), resolve)
+	k.mailed(k.mailsReplies(), conversation.MailRefused, nil)
+	k.returnsTo(t, ana)
+	k.do(event.Agent(ana), sendNow)
+	if again := k.mail(); !again.GetAnswersEmail() {
+		t.Errorf("the sender would leave out %v as read", again)
+	}
+}
+
+func TestT40SendingAgainDoesNotAnswerALaterMessage(t *testing.T) {
+	k, _ := repliedTicket(t)
+	k.mailed(k.mailsReplies(), conversation.MailRefused, nil)
+	k.advance(time.Second)
+	people := &conv.MailPeople{From: "per@example.org", InCopy: true}
+	k.do(customer, &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "And I?", Note: true, People: people}}})
+	k.do(event.Agent(ana), sendNow)
+	if since := k.s.View().UnansweredSince; since != k.now.UnixMilli() {
+		t.Errorf("unanswered since %d, want the time of the later message", since)
 	}
 }

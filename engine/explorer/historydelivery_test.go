@@ -95,6 +95,9 @@ func (h *lossyHistory) replyIsLost(c *thread) {
 	}
 	reply := c.Log[before+slices.IndexFunc(c.Log[before:], isReply)]
 	h.do(c, lead, setStatus(pick(h.history, conv.Status_OPEN, conv.Status_PENDING, conv.Status_RESOLVED)))
+	if h.dice.IntN(4) == 0 {
+		h.merge(c)
+	}
 	h.settle()
 	if h.dice.IntN(3) == 0 {
 		h.losses = append(h.losses, loss{c, len(c.Log), "deleted"})
@@ -161,8 +164,11 @@ func (h *lossyHistory) checkLosses() error {
 		}) {
 			return fmt.Errorf("the answer in %s is %s, and nobody is told (I16)", c.name, l.how)
 		}
-		hasClosed := slices.ContainsFunc(c.Log, func(e event.Event) bool { return e.Body.(*conv.Event).GetClosed() != nil })
-		if hasClosed || c.settlesOwn(l.events) || h.isSilenced(c.contact) {
+		closesOrMerges := slices.ContainsFunc(c.Log[l.events:], func(e event.Event) bool {
+			return e.Body.(*conv.Event).GetClosed() != nil
+		})
+		hadClosed := v.Status == conv.Status_CLOSED && v.CloseReason != conv.CloseReason_MERGED
+		if hadClosed || closesOrMerges || c.settlesOwn(l.events) || h.isSilenced(c.contact) {
 			continue
 		}
 		if conversation.Ended(v) || conversation.Parked(v) || v.UnansweredSince == 0 && v.Status != conv.Status_BOT {
