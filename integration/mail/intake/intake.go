@@ -484,6 +484,9 @@ func (t *taken) postParts(
 	if t.mail.Cut {
 		missing = append(missing, "a part of the e-mail")
 	}
+	if t.losesQuotation() {
+		missing = append(missing, "a part of what the e-mail quotes")
+	}
 	for {
 		for len(files) > 0 && len(p.Attachments) < maxFiles {
 			a, err := t.Store(ctx, to, uploader, files[0])

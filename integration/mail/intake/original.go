@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
@@ -60,4 +61,11 @@ func (i *Intake) Display(ctx context.Context, raw []byte) (*protocol.Original, *
 		out.Headers = append(out.Headers, protocol.MailHeader(h))
 	}
 	return out, nil
+}
+
+// losesQuotation reports whether a part of the quotation is left to an original that is not kept.
+func (t *taken) losesQuotation() bool {
+	isCut := len(receive.Limit(t.mail.Quoted, conversation.MaxText)) < len(t.mail.Quoted)
+	leftOut := t.quotesOther && (isCut || len(t.mail.QuotedFiles) > 0)
+	return leftOut && (!t.keeps || !t.allowsOriginal(t.inbox))
 }

@@ -114,3 +114,22 @@ func TestAnErasureMasksQuotationsAndKeepsTheWordsOfOthers(t *testing.T) {
 		})
 	}
 }
+
+func TestAQuotationThatNoOriginalKeepsIsNamedAsLeftOut(t *testing.T) {
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		inbox := event.Clone(r.node.Config().Inbox(gatewaytest.Inbox))
+		inbox.MailOriginals = "never"
+		put := &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}}
+		r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, put)
+		r.take(r.mail(ann, helpdesk, "They pinch my bunions."), "")
+		to := text.Derive(r.node.Derive).ReplyAddress(helpdesk, id.FromBytes(r.count(ann, 1)[0].Id))
+
+		const stranger = "sam@example.net"
+		body := "Our driver is ill.\n\nOn Monday, Shop <help@shop.example> wrote:\n" + strings.Repeat("> and so on\n", 1500)
+		r.take(r.mail(stranger, to, body), "")
+		quoting := r.count(stranger, 1)[0]
+		if !r.node.Keeps(id.Ref{Kind: id.Conversation, ID: id.FromBytes(quoting.Id)}, "a part of what the e-mail quotes") {
+			t.Errorf("nothing says that the quotation is cut: %v", r.messages(quoting))
+		}
+	})
+}
