@@ -131,7 +131,7 @@ func (x *Exec) unscoped() bool {
 // queues has merged are in the group of the remaining record, and every other merged record is a group of its own.
 func (e *Env) groupOf(card *ctc.View, record []byte) id.ID {
 	for _, m := range card.Merged {
-		if bytes.Equal(m.Contact, record) && !e.supervisesAll(id.FromBytes(m.By)) {
+		if bytes.Equal(m.Contact, record) && !conversation.HadAllQueues(m.Authority, e.Backend.Config(), id.FromBytes(m.By)) {
 			return id.FromBytes(record)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"parley/actors"
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
@@ -78,7 +79,7 @@ func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protoco
 		o = delegated
 	case len(started.GetPrevious()) > 0: // whoever was in copy of a closed ticket can continue it
 		o, err = r.read(ctx, id.FromBytes(started.Previous))
-	case by.IsStaff() && r.env.supervisesAll(by.ID):
+	case by.IsStaff() && conversation.HadAllQueues(started.GetAuthority(), r.env.Backend.Config(), by.ID):
 		o = delegated
 	case started.GetOrigin() != nil:
 		o, err = r.read(ctx, id.FromBytes(started.Origin.Conversation))
@@ -88,11 +89,4 @@ func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protoco
 	}
 	r.known[c] = o
 	return o, err
-}
-
-// supervisesAll reports whether a person or a program is a supervisor or an administrator with access to all queues.
-func (e *Env) supervisesAll(who id.ID) bool {
-	c := e.Backend.Config()
-	a := c.Principal(who)
-	return a.Leads() && c.SeesAll(a)
 }

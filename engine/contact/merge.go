@@ -7,6 +7,7 @@ import (
 
 	"parley/engine/bans"
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -46,6 +47,9 @@ func (s *State) merge(c *ctc.Merge, in entity.Input, env *entity.Env) (entity.Ou
 	var out entity.Outcome
 	if news || !known {
 		took := s.accept(c, news)
+		if !news {
+			took.Authority = conversation.RecordAuthority(env, in.By.ID)
+		}
 		out = wrote(&ctc.Event{Body: &ctc.Event_Merged{Merged: took}})
 		if news && took.Name+took.Email != "" {
 			out.Effects = s.show(&conv.SetContact{}, cmp.Or(took.Name, s.name), cmp.Or(took.Email, s.email), env)

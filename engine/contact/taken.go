@@ -99,14 +99,14 @@ func takenOf(m *ctc.Merged, key string) *ctc.Taken {
 }
 
 func (s *State) applyMerged(b *ctc.Merge, e *event.Event) {
-	next := &ctc.Merged{Contact: b.Contact, At: e.At.UnixMilli(), By: e.By.ID.Bytes()}
+	next := &ctc.Merged{Contact: b.Contact, At: e.At.UnixMilli(), By: e.By.ID.Bytes(), Authority: b.Authority}
 	at := s.indexOfMerged(id.FromBytes(b.Contact))
 	if at < 0 {
 		at = len(s.merged)
 		s.merged = append(slices.Clone(s.merged), next)
 	} else { // readers have the present one
 		old := s.merged[at]
-		next.At, next.By, next.Taken = old.At, old.By, slices.Clone(old.Taken)
+		next.At, next.By, next.Authority, next.Taken = old.At, old.By, old.Authority, slices.Clone(old.Taken)
 	}
 	for _, v := range valuesOf(b) {
 		t := &ctc.Taken{Value: v, Before: s.value(v.Key), Proven: v.Key == emailKey && s.emailProven}
@@ -164,7 +164,10 @@ func (s *State) forgetTaken(changed func(*ctc.Taken) bool) {
 	for i, m := range s.merged {
 		if slices.ContainsFunc(m.Taken, changed) { // readers have the present ones
 			s.merged = slices.Clone(s.merged)
-			s.merged[i] = &ctc.Merged{Contact: m.Contact, At: m.At, By: m.By, Taken: slices.DeleteFunc(slices.Clone(m.Taken), changed)}
+			s.merged[i] = &ctc.Merged{
+				Contact: m.Contact, At: m.At, By: m.By, Authority: m.Authority,
+				Taken: slices.DeleteFunc(slices.Clone(m.Taken), changed),
+			}
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
@@ -26,6 +27,32 @@ func (d *draft) supervises(a *centre.Agent) bool { return a.Leads() && d.leads(a
 func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 	c := placeOf(v)
 	return config.Principal(agent).Leads() && c.seen(config, agent)
+}
+
+const authoritySince = 8 // cluster version
+
+// RecordAuthority returns what to store about somebody who creates a ticket or merges customer records.
+func RecordAuthority(env *entity.Env, who id.ID) conv.Authority {
+	if env.ClusterVersion < authoritySince {
+		return conv.Authority_AUTHORITY_UNSET
+	}
+	return authorityOf(env.Config, who)
+}
+
+// HadAllQueues reports whether somebody was a supervisor of all queues when they acted. If that was not recorded, their
+// present role has to tell.
+func HadAllQueues(recorded conv.Authority, config *centre.Config, who id.ID) bool {
+	if recorded == conv.Authority_AUTHORITY_UNSET {
+		recorded = authorityOf(config, who)
+	}
+	return recorded == conv.Authority_AUTHORITY_ALL_QUEUES
+}
+
+func authorityOf(config *centre.Config, who id.ID) conv.Authority {
+	if a := config.Principal(who); a.Leads() && config.SeesAll(a) {
+		return conv.Authority_AUTHORITY_ALL_QUEUES
+	}
+	return conv.Authority_AUTHORITY_LIMITED
 }
 
 // placeOf returns the part of a view that decides who sees the conversation.

@@ -37,6 +37,7 @@ func (d *draft) start(c *conv.Start) error {
 	by, key := event.Customer(contact), idOf(c.Key)
 	if c.Created != nil {
 		by, started.Origin = d.env.Config.Author(idOf(c.Created.Agent)), c.Created.Origin
+		started.Authority = RecordAuthority(d.env, by.ID)
 	}
 	if c.Created.GetForSide() {
 		by = event.System

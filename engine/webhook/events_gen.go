@@ -76,6 +76,8 @@ func conversationType(body *conv.Event) string {
 		return "conversation.banned"
 	case *conv.Event_KindSet:
 		return "conversation.kind_set"
+	case *conv.Event_ReplyFailed:
+		return "conversation.reply_failed"
 	case *conv.Event_Delivery:
 		if !b.Delivery.OnlyClaim {
 			return "message.delivery"

@@ -120,4 +120,5 @@ var Hooks = append([]HookType{
 	{"conversation.deleted", ConvData{Body: Empty{}}, "A supervisor has deleted it, and can restore it."},
 	{"conversation.restored", ConvData{Body: Empty{}}, "The deleted conversation was restored."},
 	{"conversation.erased", ConvData{Body: Empty{}}, "It was erased permanently. Erase your copies."},
+	{"conversation.reply_failed", ConvData{Body: ReplyFailedBody{}}, "A reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened."},
 }, contactAndAgentHooks...)

@@ -1081,6 +1081,57 @@ func (Result) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
+// Authority is the access that somebody had when they created a ticket or merged customer records. What the ticket or
+// the merge gives access to follows from it, and must not change with their later role (I18).
+type Authority int32
+
+const (
+	Authority_AUTHORITY_UNSET      Authority = 0 // it was not recorded
+	Authority_AUTHORITY_LIMITED    Authority = 1
+	Authority_AUTHORITY_ALL_QUEUES Authority = 2 // as a supervisor or an administrator
+)
+
+// Enum value maps for Authority.
+var (
+	Authority_name = map[int32]string{
+		0: "AUTHORITY_UNSET",
+		1: "AUTHORITY_LIMITED",
+		2: "AUTHORITY_ALL_QUEUES",
+	}
+	Authority_value = map[string]int32{
+		"AUTHORITY_UNSET":      0,
+		"AUTHORITY_LIMITED":    1,
+		"AUTHORITY_ALL_QUEUES": 2,
+	}
+)
+
+func (x Authority) Enum() *Authority {
+	p := new(Authority)
+	*p = x
+	return p
+}
+
+func (x Authority) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Authority) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+}
+
+func (Authority) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+}
+
+func (x Authority) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Authority.Descriptor instead.
+func (Authority) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+}
+
 // TicketOrigin is what a ticket gave access to in the centre from which it was imported (service/origin.go).
 type TicketOrigin int32
 
@@ -1115,11 +1166,11 @@ func (x TicketOrigin) String() string {
 }
 
 func (TicketOrigin) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
 }
 
 func (TicketOrigin) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+	return &file_engine_msg_conv_conv_proto_enumTypes[19]
 }
 
 func (x TicketOrigin) Number() protoreflect.EnumNumber {
@@ -1128,7 +1179,7 @@ func (x TicketOrigin) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TicketOrigin.Descriptor instead.
 func (TicketOrigin) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 // WokenBy is why a conversation looks for an agent again, if its customer knows nothing of that.
@@ -1168,11 +1219,11 @@ func (x WokenBy) String() string {
 }
 
 func (WokenBy) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
 }
 
 func (WokenBy) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[19]
+	return &file_engine_msg_conv_conv_proto_enumTypes[20]
 }
 
 func (x WokenBy) Number() protoreflect.EnumNumber {
@@ -1181,7 +1232,7 @@ func (x WokenBy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use WokenBy.Descriptor instead.
 func (WokenBy) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 type Addition_Kind int32
@@ -1244,11 +1295,11 @@ func (x Addition_Kind) String() string {
 }
 
 func (Addition_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
 }
 
 func (Addition_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[20]
+	return &file_engine_msg_conv_conv_proto_enumTypes[21]
 }
 
 func (x Addition_Kind) Number() protoreflect.EnumNumber {
@@ -1293,11 +1344,11 @@ func (x SideThread_State) String() string {
 }
 
 func (SideThread_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[22].Descriptor()
 }
 
 func (SideThread_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[21]
+	return &file_engine_msg_conv_conv_proto_enumTypes[22]
 }
 
 func (x SideThread_State) Number() protoreflect.EnumNumber {
@@ -1342,11 +1393,11 @@ func (x Verify_Code) String() string {
 }
 
 func (Verify_Code) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[22].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[23].Descriptor()
 }
 
 func (Verify_Code) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[22]
+	return &file_engine_msg_conv_conv_proto_enumTypes[23]
 }
 
 func (x Verify_Code) Number() protoreflect.EnumNumber {
@@ -1397,11 +1448,11 @@ func (x VerificationStep_Kind) String() string {
 }
 
 func (VerificationStep_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[23].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[24].Descriptor()
 }
 
 func (VerificationStep_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[23]
+	return &file_engine_msg_conv_conv_proto_enumTypes[24]
 }
 
 func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
@@ -1458,11 +1509,11 @@ func (x RatingRequest_State) String() string {
 }
 
 func (RatingRequest_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[24].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[25].Descriptor()
 }
 
 func (RatingRequest_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[24]
+	return &file_engine_msg_conv_conv_proto_enumTypes[25]
 }
 
 func (x RatingRequest_State) Number() protoreflect.EnumNumber {
@@ -1507,11 +1558,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[25].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[26].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[25]
+	return &file_engine_msg_conv_conv_proto_enumTypes[26]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -11885,6 +11936,7 @@ type Started struct {
 	Origin         *Link                  `protobuf:"bytes,115,opt,name=origin,proto3" json:"origin,omitempty"` // the conversation from which an agent has created the ticket
 	Channel        Channel                `protobuf:"varint,16,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	ImportedOrigin TicketOrigin           `protobuf:"varint,1900,opt,name=imported_origin,json=importedOrigin,proto3,enum=parley.conv.TicketOrigin" json:"imported_origin,omitempty"` // since cluster version 6
+	Authority      Authority              `protobuf:"varint,2301,opt,name=authority,proto3,enum=parley.conv.Authority" json:"authority,omitempty"`                                    // of who has created the ticket. Since cluster version 8
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -12106,6 +12158,13 @@ func (x *Started) GetImportedOrigin() TicketOrigin {
 		return x.ImportedOrigin
 	}
 	return TicketOrigin_TICKET_ORIGIN_UNSET
+}
+
+func (x *Started) GetAuthority() Authority {
+	if x != nil {
+		return x.Authority
+	}
+	return Authority_AUTHORITY_UNSET
 }
 
 // KindSet makes a live conversation a ticket, or the reverse. The style of a ticket is messaging, and the presence of its customer does not
@@ -17588,7 +17647,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
 	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\x12(\n" +
 	"\x0fwants_reference\x18\xf0\x15 \x01(\bR\x0ewantsReference\x12-\n" +
-	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xb5U\n" +
+	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xd2U\n" +
 	"\x05Event\x12\xa3\x01\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedBq\x8a\xb5\x18m\x12\x1bThe conversation has begun.8\x01J\x14conversation.startedZ4A conversation has begun. Its first message follows.h\x01H\x00R\astarted\x12\xc6\x02\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedB\x96\x02\x8a\xb5\x18\x91\x02\x12aA message, or for agents also a note. The text of a deleted one is empty, except for supervisors.\x1a\amessage8\x01B\a!b.NoteJ\x0fmessage.createdR\x17b.Permits(conv.Hooking)Z]A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request.h\x02r\amessager\x04noteH\x00R\x06posted\x12~\n" +
@@ -17659,8 +17718,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06banned\x18G \x01(\v2\x13.parley.conv.BannedB\x8c\x01\x8a\xb5\x18\x87\x01\b\x03\x12<The customer was banned, or with `lifted` the ban has ended.J\x13conversation.bannedZ.Its customer was banned, or the ban has ended.h\x17H\x00R\x06banned\x12\xff\x01\n" +
 	"\bkind_set\x18n \x01(\v2\x14.parley.conv.KindSetB\xcb\x01\x8a\xb5\x18\xc6\x01\b\x03\x12WThe conversation has become a ticket, which is answered by e-mail, or a live one again.\"\rpublicKindSet8\x01J\x15conversation.kind_setZ5It has become a ticket, or a live conversation again.h\x13r\bkind_setH\x00R\akindSet\x12\x92\x01\n" +
 	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedBS\x8a\xb5\x18O\b\x03\x12KUnread replies will be sent by e-mail at `until`. Without it they will not.H\x00R\vmailPlanned\x12\xad\x01\n" +
-	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x83\x01\x8a\xb5\x18\x7f\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\fb.ByCustomerH\x00R\x04mail\x12\xb5\x01\n" +
-	"\freply_failed\x18\xca\x13 \x01(\v2\x18.parley.conv.ReplyFailedBu\x8a\xb5\x18q\b\b\x12mA reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened.H\x00R\vreplyFailed\x12\xb1\x02\n" +
+	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x83\x01\x8a\xb5\x18\x7f\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\fb.ByCustomerH\x00R\x04mail\x12\xd2\x01\n" +
+	"\freply_failed\x18\xca\x13 \x01(\v2\x18.parley.conv.ReplyFailedB\x91\x01\x8a\xb5\x18\x8c\x01\b\b\x12mA reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened.J\x19conversation.reply_failedH\x00R\vreplyFailed\x12\xb1\x02\n" +
 	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryB\xfa\x01\x8a\xb5\x18\xf5\x01\b\x04\x12SA reply in a messaging channel has another state. Without this event it is pending.J\x10message.deliveryR\f!b.OnlyClaimZzA reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again.h\x05H\x00R\bdelivery\x12\xa5\x01\n" +
 	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalBf\x8a\xb5\x18b\b\x04\x12^The e-mail that has become these messages is stored as it arrived. `original_mail` returns it.H\x00R\foriginalKept\x126\n" +
 	"\x06quoted\x18\x90\x17 \x01(\v2\x13.parley.conv.QuotedB\x06\x8a\xb5\x18\x02\b\bH\x00R\x06quoted\x12\x95\x01\n" +
@@ -17824,7 +17883,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"TargetsSet\x12.\n" +
 	"\atargets\x18\x01 \x01(\v2\x14.parley.conv.TargetsR\atargets\x12,\n" +
-	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\x97\a\n" +
+	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\xce\a\n" +
 	"\aStarted\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -17853,7 +17912,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\asubject\x18r \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12)\n" +
 	"\x06origin\x18s \x01(\v2\x11.parley.conv.LinkR\x06origin\x12.\n" +
 	"\achannel\x18\x10 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12C\n" +
-	"\x0fimported_origin\x18\xec\x0e \x01(\x0e2\x19.parley.conv.TicketOriginR\x0eimportedOrigin\"\xb3\x01\n" +
+	"\x0fimported_origin\x18\xec\x0e \x01(\x0e2\x19.parley.conv.TicketOriginR\x0eimportedOrigin\x125\n" +
+	"\tauthority\x18\xfd\x11 \x01(\x0e2\x16.parley.conv.AuthorityR\tauthority\"\xb3\x01\n" +
 	"\aKindSet\x12%\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
@@ -18509,7 +18569,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04NEAR\x10\x01\x12\a\n" +
 	"\x03MET\x10\x02\x12\n" +
 	"\n" +
-	"\x06MISSED\x10\x03*_\n" +
+	"\x06MISSED\x10\x03*Q\n" +
+	"\tAuthority\x12\x13\n" +
+	"\x0fAUTHORITY_UNSET\x10\x00\x12\x15\n" +
+	"\x11AUTHORITY_LIMITED\x10\x01\x12\x18\n" +
+	"\x14AUTHORITY_ALL_QUEUES\x10\x02*_\n" +
 	"\fTicketOrigin\x12\x17\n" +
 	"\x13TICKET_ORIGIN_UNSET\x10\x00\x12\x19\n" +
 	"\x15TICKET_ORIGIN_ENTERED\x10\x01\x12\x1b\n" +
@@ -18532,7 +18596,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 27)
 var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 158)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
@@ -18553,518 +18617,520 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(ToolProof)(0),               // 15: parley.conv.ToolProof
 	(Target)(0),                  // 16: parley.conv.Target
 	(Result)(0),                  // 17: parley.conv.Result
-	(TicketOrigin)(0),            // 18: parley.conv.TicketOrigin
-	(WokenBy)(0),                 // 19: parley.conv.WokenBy
-	(Addition_Kind)(0),           // 20: parley.conv.Addition.Kind
-	(SideThread_State)(0),        // 21: parley.conv.SideThread.State
-	(Verify_Code)(0),             // 22: parley.conv.Verify.Code
-	(VerificationStep_Kind)(0),   // 23: parley.conv.VerificationStep.Kind
-	(RatingRequest_State)(0),     // 24: parley.conv.RatingRequest.State
-	(TextRange_Field)(0),         // 25: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 26: parley.conv.Attachment
-	(*Original)(nil),             // 27: parley.conv.Original
-	(*Quoted)(nil),               // 28: parley.conv.Quoted
-	(*Rank)(nil),                 // 29: parley.conv.Rank
-	(*Wait)(nil),                 // 30: parley.conv.Wait
-	(*Command)(nil),              // 31: parley.conv.Command
-	(*Import)(nil),               // 32: parley.conv.Import
-	(*PastEvent)(nil),            // 33: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 34: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 35: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 36: parley.conv.ExpectOwner
-	(*Start)(nil),                // 37: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 38: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 39: parley.conv.CreateTicket
-	(*Creation)(nil),             // 40: parley.conv.Creation
-	(*Link)(nil),                 // 41: parley.conv.Link
-	(*Merge)(nil),                // 42: parley.conv.Merge
-	(*Unmerge)(nil),              // 43: parley.conv.Unmerge
-	(*Merging)(nil),              // 44: parley.conv.Merging
-	(*Audience)(nil),             // 45: parley.conv.Audience
-	(*MergeChanges)(nil),         // 46: parley.conv.MergeChanges
-	(*StatusBeforeMerge)(nil),    // 47: parley.conv.StatusBeforeMerge
-	(*AddSource)(nil),            // 48: parley.conv.AddSource
-	(*MergeSource)(nil),          // 49: parley.conv.MergeSource
-	(*Merged)(nil),               // 50: parley.conv.Merged
-	(*Relay)(nil),                // 51: parley.conv.Relay
-	(*Show)(nil),                 // 52: parley.conv.Show
-	(*MergedFrom)(nil),           // 53: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 54: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 55: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 56: parley.conv.Ticket
-	(*Live)(nil),                 // 57: parley.conv.Live
-	(*SetContact)(nil),           // 58: parley.conv.SetContact
-	(*Record)(nil),               // 59: parley.conv.Record
-	(*Post)(nil),                 // 60: parley.conv.Post
-	(*Addition)(nil),             // 61: parley.conv.Addition
-	(*Choice)(nil),               // 62: parley.conv.Choice
-	(*ArticleCard)(nil),          // 63: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 64: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 65: parley.conv.Receive
-	(*Delivery)(nil),             // 66: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 67: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 68: parley.conv.Resend
-	(*Messaging)(nil),            // 69: parley.conv.Messaging
-	(*MailPeople)(nil),           // 70: parley.conv.MailPeople
-	(*Side)(nil),                 // 71: parley.conv.Side
-	(*SideOrigin)(nil),           // 72: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 73: parley.conv.SideThread
-	(*SidePost)(nil),             // 74: parley.conv.SidePost
-	(*SideReply)(nil),            // 75: parley.conv.SideReply
-	(*SideTicket)(nil),           // 76: parley.conv.SideTicket
-	(*Forward)(nil),              // 77: parley.conv.Forward
-	(*PostWithActions)(nil),      // 78: parley.conv.PostWithActions
-	(*Offer)(nil),                // 79: parley.conv.Offer
-	(*Accept)(nil),               // 80: parley.conv.Accept
-	(*Decline)(nil),              // 81: parley.conv.Decline
-	(*Holds)(nil),                // 82: parley.conv.Holds
-	(*Withdraw)(nil),             // 83: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 84: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 85: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 86: parley.conv.Reroute
-	(*Resolve)(nil),              // 87: parley.conv.Resolve
-	(*Reopen)(nil),               // 88: parley.conv.Reopen
-	(*End)(nil),                  // 89: parley.conv.End
-	(*Delete)(nil),               // 90: parley.conv.Delete
-	(*Restore)(nil),              // 91: parley.conv.Restore
-	(*Erase)(nil),                // 92: parley.conv.Erase
-	(*EraseOutdated)(nil),        // 93: parley.conv.EraseOutdated
-	(*Assign)(nil),               // 94: parley.conv.Assign
-	(*Unassign)(nil),             // 95: parley.conv.Unassign
-	(*Transfer)(nil),             // 96: parley.conv.Transfer
-	(*HandOver)(nil),             // 97: parley.conv.HandOver
-	(*Invite)(nil),               // 98: parley.conv.Invite
-	(*Leave)(nil),                // 99: parley.conv.Leave
-	(*SetStatus)(nil),            // 100: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 101: parley.conv.SetPriority
-	(*Skills)(nil),               // 102: parley.conv.Skills
-	(*Mute)(nil),                 // 103: parley.conv.Mute
-	(*Transcript)(nil),           // 104: parley.conv.Transcript
-	(*SendMail)(nil),             // 105: parley.conv.SendMail
-	(*Announce)(nil),             // 106: parley.conv.Announce
-	(*MailFailed)(nil),           // 107: parley.conv.MailFailed
-	(*Mail)(nil),                 // 108: parley.conv.Mail
-	(*ReplyFailed)(nil),          // 109: parley.conv.ReplyFailed
-	(*Banned)(nil),               // 110: parley.conv.Banned
-	(*Rate)(nil),                 // 111: parley.conv.Rate
-	(*Connected)(nil),            // 112: parley.conv.Connected
-	(*Disconnected)(nil),         // 113: parley.conv.Disconnected
-	(*Reply)(nil),                // 114: parley.conv.Reply
-	(*Event)(nil),                // 115: parley.conv.Event
-	(*BotAssigned)(nil),          // 116: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 117: parley.conv.HandedOver
-	(*BotState)(nil),             // 118: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 119: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 120: parley.conv.ToolStep
-	(*SentChange)(nil),           // 121: parley.conv.SentChange
-	(*ModelReasoning)(nil),       // 122: parley.conv.ModelReasoning
-	(*ToolCall)(nil),             // 123: parley.conv.ToolCall
-	(*CallTool)(nil),             // 124: parley.conv.CallTool
-	(*ToolResult)(nil),           // 125: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 126: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 127: parley.conv.Verify
-	(*VerificationStep)(nil),     // 128: parley.conv.VerificationStep
-	(*Verification)(nil),         // 129: parley.conv.Verification
-	(*RuleTimer)(nil),            // 130: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 131: parley.conv.RuleActed
-	(*RuleState)(nil),            // 132: parley.conv.RuleState
-	(*Clock)(nil),                // 133: parley.conv.Clock
-	(*Targets)(nil),              // 134: parley.conv.Targets
-	(*TargetsSet)(nil),           // 135: parley.conv.TargetsSet
-	(*Started)(nil),              // 136: parley.conv.Started
-	(*KindSet)(nil),              // 137: parley.conv.KindSet
-	(*Unattended)(nil),           // 138: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 139: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 140: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 141: parley.conv.Posted
-	(*Queued)(nil),               // 142: parley.conv.Queued
-	(*Overflow)(nil),             // 143: parley.conv.Overflow
-	(*Offered)(nil),              // 144: parley.conv.Offered
-	(*OfferEnded)(nil),           // 145: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 146: parley.conv.Assigned
-	(*Seeking)(nil),              // 147: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 148: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 149: parley.conv.Resolved
-	(*Reopened)(nil),             // 150: parley.conv.Reopened
-	(*Closed)(nil),               // 151: parley.conv.Closed
-	(*Unassigned)(nil),           // 152: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 153: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 154: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 155: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 156: parley.conv.Rated
-	(*RatingRequest)(nil),        // 157: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 158: parley.conv.RatingState
-	(*NotHeld)(nil),              // 159: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 160: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 161: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 162: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 163: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 164: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 165: parley.conv.ActionRefused
-	(*Muted)(nil),                // 166: parley.conv.Muted
-	(*MessageRef)(nil),           // 167: parley.conv.MessageRef
-	(*Redaction)(nil),            // 168: parley.conv.Redaction
-	(*TextRange)(nil),            // 169: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 170: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 171: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 172: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 173: parley.conv.MailPlanned
-	(*Joined)(nil),               // 174: parley.conv.Joined
-	(*Left)(nil),                 // 175: parley.conv.Left
-	(*Transferred)(nil),          // 176: parley.conv.Transferred
-	(*Marks)(nil),                // 177: parley.conv.Marks
-	(*Mark)(nil),                 // 178: parley.conv.Mark
-	(*View)(nil),                 // 179: parley.conv.View
-	(*State)(nil),                // 180: parley.conv.State
-	(*MailLedger)(nil),           // 181: parley.conv.MailLedger
-	(*MailRange)(nil),            // 182: parley.conv.MailRange
-	nil,                          // 183: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 184: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 185: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 186: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 187: parley.event.Actor
-	(*centre.Value)(nil),         // 188: parley.centre.Value
-	(centre.Style)(0),            // 189: parley.centre.Style
-	(*act.Action)(nil),           // 190: parley.act.Action
+	(Authority)(0),               // 18: parley.conv.Authority
+	(TicketOrigin)(0),            // 19: parley.conv.TicketOrigin
+	(WokenBy)(0),                 // 20: parley.conv.WokenBy
+	(Addition_Kind)(0),           // 21: parley.conv.Addition.Kind
+	(SideThread_State)(0),        // 22: parley.conv.SideThread.State
+	(Verify_Code)(0),             // 23: parley.conv.Verify.Code
+	(VerificationStep_Kind)(0),   // 24: parley.conv.VerificationStep.Kind
+	(RatingRequest_State)(0),     // 25: parley.conv.RatingRequest.State
+	(TextRange_Field)(0),         // 26: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 27: parley.conv.Attachment
+	(*Original)(nil),             // 28: parley.conv.Original
+	(*Quoted)(nil),               // 29: parley.conv.Quoted
+	(*Rank)(nil),                 // 30: parley.conv.Rank
+	(*Wait)(nil),                 // 31: parley.conv.Wait
+	(*Command)(nil),              // 32: parley.conv.Command
+	(*Import)(nil),               // 33: parley.conv.Import
+	(*PastEvent)(nil),            // 34: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 35: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 36: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 37: parley.conv.ExpectOwner
+	(*Start)(nil),                // 38: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 39: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 40: parley.conv.CreateTicket
+	(*Creation)(nil),             // 41: parley.conv.Creation
+	(*Link)(nil),                 // 42: parley.conv.Link
+	(*Merge)(nil),                // 43: parley.conv.Merge
+	(*Unmerge)(nil),              // 44: parley.conv.Unmerge
+	(*Merging)(nil),              // 45: parley.conv.Merging
+	(*Audience)(nil),             // 46: parley.conv.Audience
+	(*MergeChanges)(nil),         // 47: parley.conv.MergeChanges
+	(*StatusBeforeMerge)(nil),    // 48: parley.conv.StatusBeforeMerge
+	(*AddSource)(nil),            // 49: parley.conv.AddSource
+	(*MergeSource)(nil),          // 50: parley.conv.MergeSource
+	(*Merged)(nil),               // 51: parley.conv.Merged
+	(*Relay)(nil),                // 52: parley.conv.Relay
+	(*Show)(nil),                 // 53: parley.conv.Show
+	(*MergedFrom)(nil),           // 54: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 55: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 56: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 57: parley.conv.Ticket
+	(*Live)(nil),                 // 58: parley.conv.Live
+	(*SetContact)(nil),           // 59: parley.conv.SetContact
+	(*Record)(nil),               // 60: parley.conv.Record
+	(*Post)(nil),                 // 61: parley.conv.Post
+	(*Addition)(nil),             // 62: parley.conv.Addition
+	(*Choice)(nil),               // 63: parley.conv.Choice
+	(*ArticleCard)(nil),          // 64: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 65: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 66: parley.conv.Receive
+	(*Delivery)(nil),             // 67: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 68: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 69: parley.conv.Resend
+	(*Messaging)(nil),            // 70: parley.conv.Messaging
+	(*MailPeople)(nil),           // 71: parley.conv.MailPeople
+	(*Side)(nil),                 // 72: parley.conv.Side
+	(*SideOrigin)(nil),           // 73: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 74: parley.conv.SideThread
+	(*SidePost)(nil),             // 75: parley.conv.SidePost
+	(*SideReply)(nil),            // 76: parley.conv.SideReply
+	(*SideTicket)(nil),           // 77: parley.conv.SideTicket
+	(*Forward)(nil),              // 78: parley.conv.Forward
+	(*PostWithActions)(nil),      // 79: parley.conv.PostWithActions
+	(*Offer)(nil),                // 80: parley.conv.Offer
+	(*Accept)(nil),               // 81: parley.conv.Accept
+	(*Decline)(nil),              // 82: parley.conv.Decline
+	(*Holds)(nil),                // 83: parley.conv.Holds
+	(*Withdraw)(nil),             // 84: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 85: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 86: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 87: parley.conv.Reroute
+	(*Resolve)(nil),              // 88: parley.conv.Resolve
+	(*Reopen)(nil),               // 89: parley.conv.Reopen
+	(*End)(nil),                  // 90: parley.conv.End
+	(*Delete)(nil),               // 91: parley.conv.Delete
+	(*Restore)(nil),              // 92: parley.conv.Restore
+	(*Erase)(nil),                // 93: parley.conv.Erase
+	(*EraseOutdated)(nil),        // 94: parley.conv.EraseOutdated
+	(*Assign)(nil),               // 95: parley.conv.Assign
+	(*Unassign)(nil),             // 96: parley.conv.Unassign
+	(*Transfer)(nil),             // 97: parley.conv.Transfer
+	(*HandOver)(nil),             // 98: parley.conv.HandOver
+	(*Invite)(nil),               // 99: parley.conv.Invite
+	(*Leave)(nil),                // 100: parley.conv.Leave
+	(*SetStatus)(nil),            // 101: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 102: parley.conv.SetPriority
+	(*Skills)(nil),               // 103: parley.conv.Skills
+	(*Mute)(nil),                 // 104: parley.conv.Mute
+	(*Transcript)(nil),           // 105: parley.conv.Transcript
+	(*SendMail)(nil),             // 106: parley.conv.SendMail
+	(*Announce)(nil),             // 107: parley.conv.Announce
+	(*MailFailed)(nil),           // 108: parley.conv.MailFailed
+	(*Mail)(nil),                 // 109: parley.conv.Mail
+	(*ReplyFailed)(nil),          // 110: parley.conv.ReplyFailed
+	(*Banned)(nil),               // 111: parley.conv.Banned
+	(*Rate)(nil),                 // 112: parley.conv.Rate
+	(*Connected)(nil),            // 113: parley.conv.Connected
+	(*Disconnected)(nil),         // 114: parley.conv.Disconnected
+	(*Reply)(nil),                // 115: parley.conv.Reply
+	(*Event)(nil),                // 116: parley.conv.Event
+	(*BotAssigned)(nil),          // 117: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 118: parley.conv.HandedOver
+	(*BotState)(nil),             // 119: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 120: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 121: parley.conv.ToolStep
+	(*SentChange)(nil),           // 122: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 123: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 124: parley.conv.ToolCall
+	(*CallTool)(nil),             // 125: parley.conv.CallTool
+	(*ToolResult)(nil),           // 126: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 127: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 128: parley.conv.Verify
+	(*VerificationStep)(nil),     // 129: parley.conv.VerificationStep
+	(*Verification)(nil),         // 130: parley.conv.Verification
+	(*RuleTimer)(nil),            // 131: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 132: parley.conv.RuleActed
+	(*RuleState)(nil),            // 133: parley.conv.RuleState
+	(*Clock)(nil),                // 134: parley.conv.Clock
+	(*Targets)(nil),              // 135: parley.conv.Targets
+	(*TargetsSet)(nil),           // 136: parley.conv.TargetsSet
+	(*Started)(nil),              // 137: parley.conv.Started
+	(*KindSet)(nil),              // 138: parley.conv.KindSet
+	(*Unattended)(nil),           // 139: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 140: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 141: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 142: parley.conv.Posted
+	(*Queued)(nil),               // 143: parley.conv.Queued
+	(*Overflow)(nil),             // 144: parley.conv.Overflow
+	(*Offered)(nil),              // 145: parley.conv.Offered
+	(*OfferEnded)(nil),           // 146: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 147: parley.conv.Assigned
+	(*Seeking)(nil),              // 148: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 149: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 150: parley.conv.Resolved
+	(*Reopened)(nil),             // 151: parley.conv.Reopened
+	(*Closed)(nil),               // 152: parley.conv.Closed
+	(*Unassigned)(nil),           // 153: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 154: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 155: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 156: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 157: parley.conv.Rated
+	(*RatingRequest)(nil),        // 158: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 159: parley.conv.RatingState
+	(*NotHeld)(nil),              // 160: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 161: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 162: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 163: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 164: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 165: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 166: parley.conv.ActionRefused
+	(*Muted)(nil),                // 167: parley.conv.Muted
+	(*MessageRef)(nil),           // 168: parley.conv.MessageRef
+	(*Redaction)(nil),            // 169: parley.conv.Redaction
+	(*TextRange)(nil),            // 170: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 171: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 172: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 173: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 174: parley.conv.MailPlanned
+	(*Joined)(nil),               // 175: parley.conv.Joined
+	(*Left)(nil),                 // 176: parley.conv.Left
+	(*Transferred)(nil),          // 177: parley.conv.Transferred
+	(*Marks)(nil),                // 178: parley.conv.Marks
+	(*Mark)(nil),                 // 179: parley.conv.Mark
+	(*View)(nil),                 // 180: parley.conv.View
+	(*State)(nil),                // 181: parley.conv.State
+	(*MailLedger)(nil),           // 182: parley.conv.MailLedger
+	(*MailRange)(nil),            // 183: parley.conv.MailRange
+	nil,                          // 184: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 185: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 186: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 187: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 188: parley.event.Actor
+	(*centre.Value)(nil),         // 189: parley.centre.Value
+	(centre.Style)(0),            // 190: parley.centre.Style
+	(*act.Action)(nil),           // 191: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	184, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	30,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	37,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	32,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	60,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	79,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	80,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	81,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	82,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	83,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	84,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	87,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	88,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	89,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	94,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	95,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	111, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	157, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	112, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	113, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	85,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	86,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	185, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	186, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	96,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	97,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	124, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	127, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	126, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
-	100, // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	101, // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	78,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	102, // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	103, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	98,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	99,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	58,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	167, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	168, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	110, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	56,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	104, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	107, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	105, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	74,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	75,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	76,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	106, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	65,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	67,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	68,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	27,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	28,  // 52: parley.conv.Command.quoted:type_name -> parley.conv.Quoted
-	41,  // 53: parley.conv.Command.link:type_name -> parley.conv.Link
-	39,  // 54: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	90,  // 55: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	91,  // 56: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	57,  // 57: parley.conv.Command.live:type_name -> parley.conv.Live
-	42,  // 58: parley.conv.Command.merge:type_name -> parley.conv.Merge
-	43,  // 59: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
-	48,  // 60: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
-	49,  // 61: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
-	49,  // 62: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
-	49,  // 63: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
-	51,  // 64: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	54,  // 65: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
-	52,  // 66: parley.conv.Command.show:type_name -> parley.conv.Show
-	92,  // 67: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	93,  // 68: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
-	38,  // 69: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	36,  // 70: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	136, // 71: parley.conv.Import.started:type_name -> parley.conv.Started
-	33,  // 72: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	34,  // 73: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	50,  // 74: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	187, // 75: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	115, // 76: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	188, // 77: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	156, // 78: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	184, // 79: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	189, // 80: parley.conv.Start.style:type_name -> parley.centre.Style
-	60,  // 81: parley.conv.Start.message:type_name -> parley.conv.Post
-	188, // 82: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	185, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	31,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	38,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	33,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	61,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	80,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	81,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	82,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	83,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	84,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	85,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	88,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	89,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	90,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	95,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	96,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	112, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	158, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	113, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	114, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	86,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	87,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	186, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	187, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	97,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	98,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	125, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	128, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	127, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	101, // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	102, // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	79,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	103, // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	104, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	99,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	100, // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	59,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	168, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	169, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	111, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	57,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	105, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	108, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	106, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	75,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	76,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	77,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	107, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	66,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	68,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	69,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	28,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	29,  // 52: parley.conv.Command.quoted:type_name -> parley.conv.Quoted
+	42,  // 53: parley.conv.Command.link:type_name -> parley.conv.Link
+	40,  // 54: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	91,  // 55: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	92,  // 56: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	58,  // 57: parley.conv.Command.live:type_name -> parley.conv.Live
+	43,  // 58: parley.conv.Command.merge:type_name -> parley.conv.Merge
+	44,  // 59: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
+	49,  // 60: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	50,  // 61: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	50,  // 62: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	50,  // 63: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	52,  // 64: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	55,  // 65: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	53,  // 66: parley.conv.Command.show:type_name -> parley.conv.Show
+	93,  // 67: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	94,  // 68: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
+	39,  // 69: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	37,  // 70: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	137, // 71: parley.conv.Import.started:type_name -> parley.conv.Started
+	34,  // 72: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	35,  // 73: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	51,  // 74: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	188, // 75: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	116, // 76: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	189, // 77: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	157, // 78: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	185, // 79: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	190, // 80: parley.conv.Start.style:type_name -> parley.centre.Style
+	61,  // 81: parley.conv.Start.message:type_name -> parley.conv.Post
+	189, // 82: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 83: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	40,  // 84: parley.conv.Start.created:type_name -> parley.conv.Creation
-	188, // 85: parley.conv.Start.form:type_name -> parley.centre.Value
-	188, // 86: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	188, // 87: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	41,  // 84: parley.conv.Start.created:type_name -> parley.conv.Creation
+	189, // 85: parley.conv.Start.form:type_name -> parley.centre.Value
+	189, // 86: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	189, // 87: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 88: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	41,  // 89: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	42,  // 89: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 90: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 91: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 92: parley.conv.Link.status:type_name -> parley.conv.Status
-	163, // 93: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	149, // 94: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	164, // 93: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	150, // 94: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
 	0,   // 95: parley.conv.StatusBeforeMerge.status:type_name -> parley.conv.Status
 	3,   // 96: parley.conv.StatusBeforeMerge.reason:type_name -> parley.conv.CloseReason
-	49,  // 97: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	45,  // 98: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	188, // 99: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
-	133, // 100: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	133, // 101: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	46,  // 102: parley.conv.MergeSource.changes:type_name -> parley.conv.MergeChanges
+	50,  // 97: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	46,  // 98: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	189, // 99: parley.conv.AddSource.attributes:type_name -> parley.centre.Value
+	134, // 100: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	134, // 101: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	47,  // 102: parley.conv.MergeSource.changes:type_name -> parley.conv.MergeChanges
 	5,   // 103: parley.conv.MergeSource.reply_channel:type_name -> parley.conv.Channel
-	49,  // 104: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	60,  // 105: parley.conv.Relay.message:type_name -> parley.conv.Post
-	53,  // 106: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	45,  // 107: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	141, // 108: parley.conv.Show.reference:type_name -> parley.conv.Posted
-	61,  // 109: parley.conv.Show.quotation:type_name -> parley.conv.Addition
+	50,  // 104: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	61,  // 105: parley.conv.Relay.message:type_name -> parley.conv.Post
+	54,  // 106: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	46,  // 107: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	142, // 108: parley.conv.Show.reference:type_name -> parley.conv.Posted
+	62,  // 109: parley.conv.Show.quotation:type_name -> parley.conv.Addition
 	5,   // 110: parley.conv.MergedFrom.reply_channel:type_name -> parley.conv.Channel
-	55,  // 111: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	60,  // 112: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	188, // 113: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	188, // 114: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	59,  // 115: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	59,  // 116: parley.conv.SetContact.taken:type_name -> parley.conv.Record
-	26,  // 117: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	62,  // 118: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	63,  // 119: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	53,  // 120: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	64,  // 121: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	70,  // 122: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	77,  // 123: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	61,  // 124: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	20,  // 125: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	60,  // 126: parley.conv.Receive.message:type_name -> parley.conv.Post
+	56,  // 111: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	61,  // 112: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	189, // 113: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	189, // 114: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	60,  // 115: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	60,  // 116: parley.conv.SetContact.taken:type_name -> parley.conv.Record
+	27,  // 117: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	63,  // 118: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	64,  // 119: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	54,  // 120: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	65,  // 121: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	71,  // 122: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	78,  // 123: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	62,  // 124: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	21,  // 125: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	61,  // 126: parley.conv.Receive.message:type_name -> parley.conv.Post
 	9,   // 127: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	66,  // 128: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	64,  // 129: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	66,  // 130: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	72,  // 131: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	55,  // 132: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	55,  // 133: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	21,  // 134: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	72,  // 135: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	60,  // 136: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	55,  // 137: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	72,  // 138: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	60,  // 139: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	73,  // 140: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	60,  // 141: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	190, // 142: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	165, // 143: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	67,  // 128: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	65,  // 129: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	67,  // 130: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	73,  // 131: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	56,  // 132: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	56,  // 133: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	22,  // 134: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	73,  // 135: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	61,  // 136: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	56,  // 137: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	73,  // 138: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	61,  // 139: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	74,  // 140: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	61,  // 141: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	191, // 142: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	166, // 143: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 144: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	188, // 145: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
-	188, // 146: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
+	189, // 145: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
+	189, // 146: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
 	0,   // 147: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	184, // 148: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	185, // 148: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	11,  // 149: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	12,  // 150: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	182, // 151: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
-	190, // 152: parley.conv.Reply.action:type_name -> parley.act.Action
-	49,  // 153: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	136, // 154: parley.conv.Event.started:type_name -> parley.conv.Started
-	141, // 155: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	146, // 156: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	152, // 157: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	116, // 158: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	117, // 159: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	149, // 160: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	150, // 161: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	151, // 162: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	156, // 163: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	157, // 164: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	142, // 165: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	144, // 166: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	145, // 167: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	147, // 168: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	148, // 169: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	153, // 170: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	154, // 171: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	155, // 172: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	58,  // 173: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	160, // 174: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	161, // 175: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	162, // 176: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	185, // 177: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	186, // 178: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	163, // 179: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	164, // 180: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	102, // 181: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	165, // 182: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	131, // 183: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	130, // 184: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	38,  // 185: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	135, // 186: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	167, // 187: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	168, // 188: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	166, // 189: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	90,  // 190: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	91,  // 191: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	92,  // 192: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	171, // 193: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	138, // 194: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	172, // 195: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	174, // 196: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	175, // 197: parley.conv.Event.left:type_name -> parley.conv.Left
-	176, // 198: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	50,  // 199: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	50,  // 200: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	110, // 201: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	137, // 202: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	173, // 203: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	108, // 204: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	109, // 205: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
-	66,  // 206: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 207: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	28,  // 208: parley.conv.Event.quoted:type_name -> parley.conv.Quoted
-	41,  // 209: parley.conv.Event.linked:type_name -> parley.conv.Link
-	159, // 210: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	170, // 211: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	140, // 212: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	139, // 213: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	44,  // 214: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	44,  // 215: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	49,  // 216: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	54,  // 217: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	183, // 151: parley.conv.ReplyFailed.returned:type_name -> parley.conv.MailRange
+	191, // 152: parley.conv.Reply.action:type_name -> parley.act.Action
+	50,  // 153: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	137, // 154: parley.conv.Event.started:type_name -> parley.conv.Started
+	142, // 155: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	147, // 156: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	153, // 157: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	117, // 158: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	118, // 159: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	150, // 160: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	151, // 161: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	152, // 162: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	157, // 163: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	158, // 164: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	143, // 165: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	145, // 166: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	146, // 167: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	148, // 168: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	149, // 169: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	154, // 170: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	155, // 171: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	156, // 172: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	59,  // 173: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	161, // 174: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	162, // 175: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	163, // 176: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	186, // 177: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	187, // 178: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	164, // 179: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	165, // 180: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	103, // 181: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	166, // 182: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	132, // 183: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	131, // 184: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	39,  // 185: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	136, // 186: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	168, // 187: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	169, // 188: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	167, // 189: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	91,  // 190: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	92,  // 191: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	93,  // 192: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	172, // 193: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	139, // 194: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	173, // 195: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	175, // 196: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	176, // 197: parley.conv.Event.left:type_name -> parley.conv.Left
+	177, // 198: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	51,  // 199: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	51,  // 200: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	111, // 201: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	138, // 202: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	174, // 203: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	109, // 204: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	110, // 205: parley.conv.Event.reply_failed:type_name -> parley.conv.ReplyFailed
+	67,  // 206: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	28,  // 207: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	29,  // 208: parley.conv.Event.quoted:type_name -> parley.conv.Quoted
+	42,  // 209: parley.conv.Event.linked:type_name -> parley.conv.Link
+	160, // 210: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	171, // 211: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	141, // 212: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	140, // 213: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	45,  // 214: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	45,  // 215: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	50,  // 216: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	55,  // 217: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
 	13,  // 218: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
 	13,  // 219: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	119, // 220: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	120, // 221: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	120, // 220: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	121, // 221: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
 	14,  // 222: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
 	15,  // 223: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
 	14,  // 224: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	122, // 225: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	123, // 225: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
 	14,  // 226: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 227: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 228: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	130, // 229: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	188, // 230: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	23,  // 227: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	24,  // 228: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	131, // 229: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	189, // 230: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
 	16,  // 231: parley.conv.Clock.target:type_name -> parley.conv.Target
 	17,  // 232: parley.conv.Clock.result:type_name -> parley.conv.Result
-	133, // 233: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	133, // 234: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	134, // 235: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	133, // 236: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	189, // 237: parley.conv.Started.style:type_name -> parley.centre.Style
-	158, // 238: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	134, // 233: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	134, // 234: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	135, // 235: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	134, // 236: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	190, // 237: parley.conv.Started.style:type_name -> parley.centre.Style
+	159, // 238: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
 	4,   // 239: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	41,  // 240: parley.conv.Started.origin:type_name -> parley.conv.Link
+	42,  // 240: parley.conv.Started.origin:type_name -> parley.conv.Link
 	5,   // 241: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 242: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 243: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	189, // 244: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 245: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	62,  // 246: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	63,  // 247: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	53,  // 248: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	55,  // 249: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	64,  // 250: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	70,  // 251: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	71,  // 252: parley.conv.Posted.side:type_name -> parley.conv.Side
-	120, // 253: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	122, // 254: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	128, // 255: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	61,  // 256: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	29,  // 257: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	143, // 258: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 259: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 260: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 261: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 262: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 263: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 264: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 265: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	157, // 266: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 267: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	190, // 268: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	167, // 269: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	169, // 270: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 271: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 272: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 273: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	183, // 274: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	189, // 275: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 276: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 277: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 278: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 279: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	49,  // 280: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	44,  // 281: parley.conv.View.merging:type_name -> parley.conv.Merging
-	35,  // 282: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	141, // 283: parley.conv.View.last:type_name -> parley.conv.Posted
-	158, // 284: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 285: parley.conv.View.kind:type_name -> parley.conv.Kind
-	41,  // 286: parley.conv.View.links:type_name -> parley.conv.Link
-	29,  // 287: parley.conv.View.rank:type_name -> parley.conv.Rank
-	177, // 288: parley.conv.View.marks:type_name -> parley.conv.Marks
-	188, // 289: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 290: parley.conv.View.channel:type_name -> parley.conv.Channel
-	69,  // 291: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	118, // 292: parley.conv.View.bot:type_name -> parley.conv.BotState
-	123, // 293: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	121, // 294: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	129, // 295: parley.conv.View.verification:type_name -> parley.conv.Verification
-	171, // 296: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	59,  // 297: parley.conv.View.record:type_name -> parley.conv.Record
-	73,  // 298: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	134, // 299: parley.conv.View.targets:type_name -> parley.conv.Targets
-	189, // 300: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 301: parley.conv.State.kind:type_name -> parley.conv.Kind
-	41,  // 302: parley.conv.State.links:type_name -> parley.conv.Link
-	49,  // 303: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	44,  // 304: parley.conv.State.merging:type_name -> parley.conv.Merging
-	35,  // 305: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 306: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 307: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 308: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 309: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	29,  // 310: parley.conv.State.rank:type_name -> parley.conv.Rank
-	147, // 311: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	158, // 312: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	141, // 313: parley.conv.State.last:type_name -> parley.conv.Posted
-	188, // 314: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 315: parley.conv.State.channel:type_name -> parley.conv.Channel
-	69,  // 316: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	118, // 317: parley.conv.State.bot:type_name -> parley.conv.BotState
-	123, // 318: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	121, // 319: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	129, // 320: parley.conv.State.verification:type_name -> parley.conv.Verification
-	171, // 321: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	59,  // 322: parley.conv.State.record:type_name -> parley.conv.Record
-	181, // 323: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	73,  // 324: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 325: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	134, // 326: parley.conv.State.targets:type_name -> parley.conv.Targets
-	132, // 327: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	47,  // 328: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
-	182, // 329: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
-	182, // 330: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	178, // 331: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	332, // [332:332] is the sub-list for method output_type
-	332, // [332:332] is the sub-list for method input_type
-	332, // [332:332] is the sub-list for extension type_name
-	332, // [332:332] is the sub-list for extension extendee
-	0,   // [0:332] is the sub-list for field type_name
+	19,  // 242: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	18,  // 243: parley.conv.Started.authority:type_name -> parley.conv.Authority
+	4,   // 244: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	190, // 245: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	27,  // 246: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	63,  // 247: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	64,  // 248: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	54,  // 249: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	56,  // 250: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	65,  // 251: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	71,  // 252: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	72,  // 253: parley.conv.Posted.side:type_name -> parley.conv.Side
+	121, // 254: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	123, // 255: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	129, // 256: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	62,  // 257: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	30,  // 258: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	144, // 259: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 260: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 261: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 262: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 263: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 264: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 265: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	25,  // 266: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	158, // 267: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 268: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	191, // 269: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	168, // 270: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	170, // 271: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	26,  // 272: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 273: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 274: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	184, // 275: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	190, // 276: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 277: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 278: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 279: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 280: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	50,  // 281: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	45,  // 282: parley.conv.View.merging:type_name -> parley.conv.Merging
+	36,  // 283: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	142, // 284: parley.conv.View.last:type_name -> parley.conv.Posted
+	159, // 285: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 286: parley.conv.View.kind:type_name -> parley.conv.Kind
+	42,  // 287: parley.conv.View.links:type_name -> parley.conv.Link
+	30,  // 288: parley.conv.View.rank:type_name -> parley.conv.Rank
+	178, // 289: parley.conv.View.marks:type_name -> parley.conv.Marks
+	189, // 290: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 291: parley.conv.View.channel:type_name -> parley.conv.Channel
+	70,  // 292: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	119, // 293: parley.conv.View.bot:type_name -> parley.conv.BotState
+	124, // 294: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	122, // 295: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	130, // 296: parley.conv.View.verification:type_name -> parley.conv.Verification
+	172, // 297: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	60,  // 298: parley.conv.View.record:type_name -> parley.conv.Record
+	74,  // 299: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	135, // 300: parley.conv.View.targets:type_name -> parley.conv.Targets
+	190, // 301: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 302: parley.conv.State.kind:type_name -> parley.conv.Kind
+	42,  // 303: parley.conv.State.links:type_name -> parley.conv.Link
+	50,  // 304: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	45,  // 305: parley.conv.State.merging:type_name -> parley.conv.Merging
+	36,  // 306: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 307: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 308: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 309: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 310: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	30,  // 311: parley.conv.State.rank:type_name -> parley.conv.Rank
+	148, // 312: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	159, // 313: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	142, // 314: parley.conv.State.last:type_name -> parley.conv.Posted
+	189, // 315: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 316: parley.conv.State.channel:type_name -> parley.conv.Channel
+	70,  // 317: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	119, // 318: parley.conv.State.bot:type_name -> parley.conv.BotState
+	124, // 319: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	122, // 320: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	130, // 321: parley.conv.State.verification:type_name -> parley.conv.Verification
+	172, // 322: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	60,  // 323: parley.conv.State.record:type_name -> parley.conv.Record
+	182, // 324: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	74,  // 325: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	20,  // 326: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	135, // 327: parley.conv.State.targets:type_name -> parley.conv.Targets
+	133, // 328: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	48,  // 329: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
+	183, // 330: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
+	183, // 331: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	179, // 332: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	333, // [333:333] is the sub-list for method output_type
+	333, // [333:333] is the sub-list for method input_type
+	333, // [333:333] is the sub-list for extension type_name
+	333, // [333:333] is the sub-list for extension extendee
+	0,   // [0:333] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -19214,7 +19280,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      26,
+			NumEnums:      27,
 			NumMessages:   158,
 			NumExtensions: 0,
 			NumServices:   0,

@@ -11797,6 +11797,15 @@ func (m *Started) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Authority != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Authority))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x8f
+		i--
+		dAtA[i] = 0xe8
+	}
 	if m.RatingState != nil {
 		size, err := m.RatingState.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -22284,6 +22293,9 @@ func (m *Started) SizeVT() (n int) {
 	if m.RatingState != nil {
 		l = m.RatingState.SizeVT()
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Authority != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.Authority))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -51392,6 +51404,25 @@ func (m *Started) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 2301:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Authority", wireType)
+			}
+			m.Authority = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Authority |= Authority(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

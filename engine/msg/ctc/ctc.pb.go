@@ -1026,6 +1026,7 @@ type Merge struct {
 	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
 	Labels        *centre.LabelChange    `protobuf:"bytes,4,opt,name=labels,proto3" json:"labels,omitempty"`
 	Attributes    *centre.ValueChange    `protobuf:"bytes,5,opt,name=attributes,proto3" json:"attributes,omitempty"`
+	Authority     conv.Authority         `protobuf:"varint,6,opt,name=authority,proto3,enum=parley.conv.Authority" json:"authority,omitempty"` // of the event. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1093,6 +1094,13 @@ func (x *Merge) GetAttributes() *centre.ValueChange {
 		return x.Attributes
 	}
 	return nil
+}
+
+func (x *Merge) GetAuthority() conv.Authority {
+	if x != nil {
+		return x.Authority
+	}
+	return conv.Authority(0)
 }
 
 type Separate struct {
@@ -1215,6 +1223,7 @@ type Merged struct {
 	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"` // unix ms
 	By            []byte                 `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`  // agent
 	Taken         []*Taken               `protobuf:"bytes,4,rep,name=taken,proto3" json:"taken,omitempty"`
+	Authority     conv.Authority         `protobuf:"varint,5,opt,name=authority,proto3,enum=parley.conv.Authority" json:"authority,omitempty"` // of that agent
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1275,6 +1284,13 @@ func (x *Merged) GetTaken() []*Taken {
 		return x.Taken
 	}
 	return nil
+}
+
+func (x *Merged) GetAuthority() conv.Authority {
+	if x != nil {
+		return x.Authority
+	}
+	return conv.Authority(0)
 }
 
 // Taken is a value that came from a merged record. The key is that of an attribute, or begins with a dot for name, e-mail address and labels. Without a value
@@ -3855,7 +3871,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x06ticket\x18\x01 \x01(\v2\x19.parley.conv.CreateTicketR\x06ticket\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
 	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x18\n" +
-	"\aentered\x18\x04 \x01(\bR\aentered\"\xc7\x01\n" +
+	"\aentered\x18\x04 \x01(\bR\aentered\"\xfd\x01\n" +
 	"\x05Merge\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3863,19 +3879,21 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x06labels\x18\x04 \x01(\v2\x1a.parley.centre.LabelChangeR\x06labels\x12:\n" +
 	"\n" +
 	"attributes\x18\x05 \x01(\v2\x1a.parley.centre.ValueChangeR\n" +
-	"attributes\"$\n" +
+	"attributes\x124\n" +
+	"\tauthority\x18\x06 \x01(\x0e2\x16.parley.conv.AuthorityR\tauthority\"$\n" +
 	"\bSeparate\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\"h\n" +
 	"\x06Follow\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x14\n" +
-	"\x05asked\x18\x04 \x01(\bR\x05asked\"k\n" +
+	"\x05asked\x18\x04 \x01(\bR\x05asked\"\xa1\x01\n" +
 	"\x06Merged\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x03 \x01(\fR\x02by\x12'\n" +
-	"\x05taken\x18\x04 \x03(\v2\x11.parley.ctc.TakenR\x05taken\"y\n" +
+	"\x05taken\x18\x04 \x03(\v2\x11.parley.ctc.TakenR\x05taken\x124\n" +
+	"\tauthority\x18\x05 \x01(\x0e2\x16.parley.conv.AuthorityR\tauthority\"y\n" +
 	"\x05Taken\x12*\n" +
 	"\x05value\x18\x01 \x01(\v2\x14.parley.centre.ValueR\x05value\x12,\n" +
 	"\x06before\x18\x02 \x01(\v2\x14.parley.centre.ValueR\x06before\x12\x16\n" +
@@ -4156,9 +4174,10 @@ var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(conv.Channel)(0),            // 43: parley.conv.Channel
 	(*conv.ExternalAddress)(nil), // 44: parley.conv.ExternalAddress
 	(*conv.CreateTicket)(nil),    // 45: parley.conv.CreateTicket
-	(*conv.Post)(nil),            // 46: parley.conv.Post
-	(*conv.Creation)(nil),        // 47: parley.conv.Creation
-	(conv.Kind)(0),               // 48: parley.conv.Kind
+	(conv.Authority)(0),          // 46: parley.conv.Authority
+	(*conv.Post)(nil),            // 47: parley.conv.Post
+	(*conv.Creation)(nil),        // 48: parley.conv.Creation
+	(conv.Kind)(0),               // 49: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
 	14, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
@@ -4194,57 +4213,59 @@ var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
 	45, // 30: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
 	39, // 31: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
 	40, // 32: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	13, // 33: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	42, // 34: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	42, // 35: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	46, // 36: parley.ctc.Start.message:type_name -> parley.conv.Post
-	42, // 37: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	47, // 38: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	48, // 39: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	39, // 40: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
-	40, // 41: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
-	36, // 42: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	42, // 43: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	12, // 44: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	31, // 45: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	32, // 46: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	33, // 47: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	19, // 48: parley.ctc.Event.resumed:type_name -> parley.ctc.Resumed
-	34, // 49: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	35, // 50: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	39, // 51: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	40, // 52: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	28, // 53: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	29, // 54: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	25, // 55: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	9,  // 56: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	10, // 57: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	11, // 58: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	17, // 59: parley.ctc.Event.rating_asked:type_name -> parley.ctc.RatingAsked
-	4,  // 60: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
-	5,  // 61: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
-	7,  // 62: parley.ctc.Event.received:type_name -> parley.ctc.Received
-	2,  // 63: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
-	30, // 64: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	36, // 65: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	42, // 66: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	30, // 67: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	12, // 68: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	11, // 69: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	44, // 70: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
-	3,  // 71: parley.ctc.View.addresses:type_name -> parley.ctc.Address
-	42, // 72: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	30, // 73: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	12, // 74: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	11, // 75: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	44, // 76: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
-	3,  // 77: parley.ctc.State.addresses:type_name -> parley.ctc.Address
-	17, // 78: parley.ctc.State.rating_asked:type_name -> parley.ctc.RatingAsked
-	79, // [79:79] is the sub-list for method output_type
-	79, // [79:79] is the sub-list for method input_type
-	79, // [79:79] is the sub-list for extension type_name
-	79, // [79:79] is the sub-list for extension extendee
-	0,  // [0:79] is the sub-list for field type_name
+	46, // 33: parley.ctc.Merge.authority:type_name -> parley.conv.Authority
+	13, // 34: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	46, // 35: parley.ctc.Merged.authority:type_name -> parley.conv.Authority
+	42, // 36: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	42, // 37: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	47, // 38: parley.ctc.Start.message:type_name -> parley.conv.Post
+	42, // 39: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	48, // 40: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	49, // 41: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	39, // 42: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
+	40, // 43: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
+	36, // 44: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	42, // 45: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	12, // 46: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	31, // 47: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	32, // 48: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	33, // 49: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	19, // 50: parley.ctc.Event.resumed:type_name -> parley.ctc.Resumed
+	34, // 51: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	35, // 52: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	39, // 53: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	40, // 54: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	28, // 55: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	29, // 56: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	25, // 57: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	9,  // 58: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	10, // 59: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	11, // 60: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	17, // 61: parley.ctc.Event.rating_asked:type_name -> parley.ctc.RatingAsked
+	4,  // 62: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	5,  // 63: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	7,  // 64: parley.ctc.Event.received:type_name -> parley.ctc.Received
+	2,  // 65: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
+	30, // 66: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	36, // 67: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	42, // 68: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	30, // 69: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	12, // 70: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	11, // 71: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	44, // 72: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
+	3,  // 73: parley.ctc.View.addresses:type_name -> parley.ctc.Address
+	42, // 74: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	30, // 75: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	12, // 76: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	11, // 77: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	44, // 78: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
+	3,  // 79: parley.ctc.State.addresses:type_name -> parley.ctc.Address
+	17, // 80: parley.ctc.State.rating_asked:type_name -> parley.ctc.RatingAsked
+	81, // [81:81] is the sub-list for method output_type
+	81, // [81:81] is the sub-list for method input_type
+	81, // [81:81] is the sub-list for extension type_name
+	81, // [81:81] is the sub-list for extension extendee
+	0,  // [0:81] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }

@@ -1332,6 +1332,11 @@ func (m *Merge) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Authority != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Authority))
+		i--
+		dAtA[i] = 0x30
+	}
 	if m.Attributes != nil {
 		if vtmsg, ok := interface{}(m.Attributes).(interface {
 			MarshalToSizedBufferVT([]byte) (int, error)
@@ -1533,6 +1538,11 @@ func (m *Merged) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Authority != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Authority))
+		i--
+		dAtA[i] = 0x28
 	}
 	if len(m.Taken) > 0 {
 		for iNdEx := len(m.Taken) - 1; iNdEx >= 0; iNdEx-- {
@@ -5072,6 +5082,9 @@ func (m *Merge) SizeVT() (n int) {
 		}
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.Authority != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Authority))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -5137,6 +5150,9 @@ func (m *Merged) SizeVT() (n int) {
 			l = e.SizeVT()
 			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
+	}
+	if m.Authority != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Authority))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -9187,6 +9203,25 @@ func (m *Merge) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				}
 			}
 			iNdEx = postIndex
+		case 6:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Authority", wireType)
+			}
+			m.Authority = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Authority |= conv.Authority(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -9637,6 +9672,25 @@ func (m *Merged) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 5:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Authority", wireType)
+			}
+			m.Authority = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Authority |= conv.Authority(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -330,3 +330,23 @@ func TestATicketGivesTheSameAccessAfterAMove(t *testing.T) {
 		moved.expect(protocol.NotFound, moved.agent, "history", protocol.History{Conv: hr})
 	})
 }
+
+// I18: what a merge of records gives access to does not follow the later role of whoever has made it.
+func TestAPromotionDoesNotWidenEarlierMerges(t *testing.T) {
+	withHRAt(t, 0, func(h *hrCentre) {
+		const ida = "ida@example.org"
+		sofia := gatewaytest.People()[2]
+		sofia.Access = "own_queues"
+		sofia.Queues = append(sofia.Queues, &centre.Member{Queue: hrQueue.Bytes(), Rank: 1})
+		h.Node.Put(sofia)
+		secret := h.mail(hrInbox, eva, "Eva", nil)
+		served := h.mail(gatewaytest.Inbox, ida, "Ida", nil)
+		merge := protocol.MergeContacts{Contact: h.record(ida).String(), With: h.record(eva).String()}
+		h.expect("", h.as(service.Supervisor), "merge_contacts", merge)
+		h.pick(served)
+		h.expect(protocol.NotFound, h.agent, "history", protocol.History{Conv: secret})
+
+		h.Node.Put(gatewaytest.People()[2])
+		h.expect(protocol.NotFound, h.agent, "history", protocol.History{Conv: secret})
+	})
+}

@@ -4881,6 +4881,23 @@ export interface webhooks {
         patch?: never;
         trace?: never;
     };
+    "conversation.reply_failed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A reply has not reached the customer, who is unanswered again. A parked or resolved conversation is reopened. */
+        post: operations["on_conversation_reply_failed"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "conversation.resolved": {
         parameters: {
             query?: never;
@@ -9006,7 +9023,7 @@ export interface components {
             hours?: string[];
             name?: string;
         };
-        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationMerged"] | components["schemas"]["HookConversationUnmerged"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationRatingRequest"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactMerged"] | components["schemas"]["HookContactSeparated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
+        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationMerged"] | components["schemas"]["HookConversationUnmerged"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationRatingRequest"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookConversationReplyFailed"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactMerged"] | components["schemas"]["HookContactSeparated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
         HookAgentPresence: {
             data: components["schemas"]["PresenceData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
@@ -9707,6 +9724,49 @@ export interface components {
             /** @description a third party has answered in a side conversation */
             side_reply?: boolean;
             snooze_over?: boolean;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
+        };
+        HookConversationReplyFailed: {
+            data: components["schemas"]["HookConversationReplyFailedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.reply_failed";
+        };
+        HookConversationReplyFailedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            /**
+             * Format: int64
+             * @description of an e-mail that came back: as in mail
+             */
+            after?: number;
+            conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
+            /** @description the replies were deleted before they arrived; otherwise their delivery has failed */
+            deleted?: boolean;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /**
+             * Format: int64
+             * @description of an e-mail that came back: as in mail
+             */
+            upto?: number;
             /** @description only for bots, beside a value: a choice in this conversation has it */
             value_offered?: boolean;
         };
@@ -23889,6 +23949,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["HookConversationReopened"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_reply_failed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationReplyFailed"];
             };
         };
         responses: {
