@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"parley/client"
+	"parley/engine/conversation"
 )
 
 // releasedMerge is a merge of two conversations.
@@ -165,24 +166,27 @@ func TestReleasedMergesGoOn(t *testing.T) {
 		writeToAll("before the version is raised")
 		r.raiseVersion(t, n)
 		writeToAll("after the version is raised")
+		for _, read := range c.Reads { // what the release has stored is still there
+			if read.Cmd == "history" && read.Body["before"] != nil {
+				read.await(t, base, admin)
+			}
+		}
 
-		for _, m := range slices.Backward(c.Merges) { // the last merge of a chain is undone first
+		for i, m := range slices.Backward(c.Merges) { // the last merge of a chain is undone first
 			if !m.Undone {
 				call(admin, "unmerge_conversation", map[string]any{"conv": m.Source})
 				m.Undone = true
 			}
 			m.awaitRows(t, base, admin)
+			if r.clusterVersion >= conversation.ReferencesSince { // earlier targets store the later messages
+				awaitText(t, base, admin, fmt.Sprintf("Customer %d after the version", i), m.Source)
+			}
 			reply := "A reply in " + m.Source
 			call(c.Credentials["key"].Token, "send", map[string]any{"conv": m.Source, "text": reply})
 			if m.Thread != nil { // the e-mail leaves too late for this test
 				holds(t, "whether replies are mailed", true, rowOf(t, base, admin, m.Source)["mail"])
 			} else {
 				awaitText(t, base, m.Visitor, reply, m.Source)
-			}
-		}
-		for _, read := range c.Reads { // what the release has stored is still there
-			if read.Cmd == "history" && read.Body["before"] != nil {
-				read.await(t, base, admin)
 			}
 		}
 		n.stop(t)
