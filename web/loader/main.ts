@@ -7,7 +7,7 @@
  */
 import { pick } from '../kit/locale';
 import { api } from './api';
-import { type Description, type Facts, type FromFrame, type Loaded, PHONE, SIGNED_OUT, type ToFrame } from './messages';
+import { type Description, type Facts, type FromFrame, type Loaded, PHONE, type ToFrame } from './messages';
 import { siteStorage } from './siteStorage';
 import { type Settings, draw } from './view';
 import { WORDS } from './words';
@@ -70,7 +70,7 @@ function load(): void {
         popped?.close();
         user = null;
         // Not left to the frame, because the page may be gone before it answers.
-        site.write({ known: false, visitor: site.read().visitor && SIGNED_OUT });
+        site.logout();
         leaving = !ready; // a frame that is not ready gets the message later
         boot();
         post({ parley: 'logout' });

@@ -14,3 +14,18 @@ test.each(['s', '-'])('a tab that has missed a logout cannot store the secret ag
   site.write({ known: true, visitor: next });
   expect(site.read().visitor).toBe(next);
 });
+
+test.each([undefined, 's'.repeat(43)])('a logout removes the entries of the frame without its help (%s)', (visitor) => {
+  localStorage.clear();
+  const site = siteStorage('inb_1');
+  site.write({ known: true, visitor });
+  localStorage.setItem('parley_inb_1:anna who', '{"name":"Anna"}');
+  localStorage.setItem('parley_inb_1:anna drafts', 'My address is');
+  sessionStorage.setItem('parley_inb_1:anna files:cnv_1', '[]');
+  localStorage.setItem('parley_inb_12:anna who', 'of another inbox');
+  localStorage.setItem('basket', 'of the shop');
+  site.logout();
+  const left = [...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter((key) => key !== 'parley_inb_1');
+  expect(left).toEqual(['parley_inb_12:anna who', 'basket']);
+  expect(site.read()).toEqual(visitor ? { known: false, visitor: signedOutMark(visitor) } : {});
+});

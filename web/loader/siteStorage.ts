@@ -48,5 +48,16 @@ export function siteStorage(key: string, domain?: string) {
     }
   }
 
-  return { read, write };
+  /** Signs the visitor out, and removes the entries that the page has stored for the frame (entries.ts). */
+  function logout(): void {
+    write({ known: false, visitor: read().visitor && SIGNED_OUT });
+    try {
+      for (const storage of [localStorage, sessionStorage])
+        for (const entry of Object.keys(storage)) if (entry.startsWith(`${name}:`)) storage.removeItem(entry);
+    } catch {
+      // A storage that is blocked has no entries.
+    }
+  }
+
+  return { read, write, logout };
 }
