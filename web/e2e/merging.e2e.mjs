@@ -111,6 +111,15 @@ test('ci: the keyboard keeps its place after an undo, and when a merge wakes the
   await marta.page.keyboard.type('Both are here now');
   await marta.page.keyboard.press('Enter');
   await laptop.line('Both are here now').waitFor();
+
+  await marta.box.fill('One more');
+  await admin.call('unmerge_conversation', { conv: second.conv });
+  await marta.page.getByText('The merge was undone, so your reply goes to').waitFor();
+  assert.equal(await marta.box.evaluate((box) => box === document.activeElement), false);
+  await look(marta, 'reply-after-undo');
+  await marta.box.fill('');
+  await admin.call('merge_conversations', { conv: second.conv, into: first.conv });
+  await frameOf(second).waitFor();
 });
 
 test('ci: search shows that a source is merged', async () => {

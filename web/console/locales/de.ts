@@ -271,6 +271,8 @@ export const words = {
   replyNeededAgain: 'Die Antwort hat den Kunden nicht erreicht. Er braucht weiterhin eine Antwort.',
   replyDeletedUnsent: 'Die Antwort wurde gelöscht, bevor sie ankam. Der Kunde braucht weiterhin eine Antwort.',
   savedNotDelivered: 'Gespeichert, nicht zugestellt',
+  replyAfterUnmerge:
+    'Die Gespräche sind wieder getrennt. Ihre Antwort geht an {conversation}. Prüfen Sie sie vor dem Senden.',
   unreachableNoAddress: 'Antworten erreichen diesen importierten Kunden nicht, weil die E-Mail-Adresse fehlt.',
   unreachableNoMail:
     'Antworten erreichen diesen importierten Kunden nicht, weil sie hier nicht per E-Mail verschickt werden.',

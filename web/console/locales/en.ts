@@ -135,6 +135,7 @@ export const words = {
   replyNeededAgain: 'The reply has not reached the customer, who still needs an answer.',
   replyDeletedUnsent: 'The reply was deleted before it arrived, so the customer still needs an answer.',
   savedNotDelivered: 'Saved, not delivered',
+  replyAfterUnmerge: 'The merge was undone, so your reply goes to {conversation}. Check it before you send it.',
   unreachableNoAddress: 'Replies do not reach this imported customer, who has no e-mail address.',
   unreachableNoMail: 'Replies do not reach this imported customer, because the inbox does not send them by e-mail.',
   alsoByMail: 'answers also go out by e-mail',

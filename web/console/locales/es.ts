@@ -263,6 +263,8 @@ export const words = {
   replyNeededAgain: 'La respuesta no ha llegado al cliente, que sigue esperando una.',
   replyDeletedUnsent: 'La respuesta se eliminó antes de llegar, así que el cliente sigue esperando una.',
   savedNotDelivered: 'Guardado, no entregado',
+  replyAfterUnmerge:
+    'La combinación se ha deshecho, así que tu respuesta va a {conversation}. Revísala antes de enviarla.',
   unreachableNoAddress: 'Las respuestas no llegan a este cliente importado porque no tiene dirección de correo.',
   unreachableNoMail: 'Las respuestas no llegan a este cliente importado porque aquí no se envían por correo.',
   alsoByMail: 'las respuestas también salen por correo',

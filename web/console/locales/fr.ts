@@ -267,6 +267,7 @@ export const words = {
   replyNeededAgain: 'La réponse n’est pas parvenue au client, qui en attend toujours une.',
   replyDeletedUnsent: 'La réponse a été supprimée avant d’arriver. Le client en attend donc toujours une.',
   savedNotDelivered: 'Enregistré, non remis',
+  replyAfterUnmerge: 'La fusion a été annulée. Votre réponse ira donc à {conversation}. Relisez-la avant de l’envoyer.',
   unreachableNoAddress: 'Les réponses ne parviennent pas à ce client importé, qui n’a pas d’adresse e-mail.',
   unreachableNoMail: 'Les réponses ne parviennent pas à ce client importé, car elles ne partent pas par e-mail ici.',
   alsoByMail: 'les réponses partent aussi par e-mail',

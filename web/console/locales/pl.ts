@@ -263,6 +263,7 @@ export const words = {
   replyNeededAgain: 'Odpowiedź nie dotarła do klienta, który nadal na nią czeka.',
   replyDeletedUnsent: 'Odpowiedź usunięto, zanim dotarła, więc klient nadal na nią czeka.',
   savedNotDelivered: 'Zapisano, nie dostarczono',
+  replyAfterUnmerge: 'Scalenie cofnięto, więc odpowiedź trafi do rozmowy {conversation}. Sprawdź ją przed wysłaniem.',
   unreachableNoAddress: 'Odpowiedzi nie docierają do tego zaimportowanego klienta, bo nie ma on adresu e-mail.',
   unreachableNoMail: 'Odpowiedzi nie docierają do tego zaimportowanego klienta, bo nie są tu wysyłane e-mailem.',
   alsoByMail: 'odpowiedzi wychodzą też e-mailem',

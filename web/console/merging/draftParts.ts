@@ -9,6 +9,14 @@ export interface DraftPart {
   text: string;
 }
 
+/** What decides whether an attached file goes back to a source after an undo. */
+export interface FileOrigin {
+  /** The source in which the file was attached, or for whose customer. */
+  mergedFrom?: string | undefined;
+  /** The conversations that were merged into the file's conversation when the file was attached to the reply. */
+  sources?: readonly string[] | undefined;
+}
+
 export const PARAGRAPH = '\n\n';
 
 /** Returns where a part begins in the present draft. */

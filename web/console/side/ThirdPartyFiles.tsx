@@ -31,7 +31,7 @@ function AttachToReply({ from, to, file }: { from: string; to: string; file: Fil
     setBusy(true);
     try {
       const content = await download(live.access, from, file);
-      live.trays.add(to, 'reply', [new File([content], file.name, { type: file.type })]);
+      live.trays.add(to, 'reply', [new File([content], file.name, { type: file.type })], live.drafts.fileOrigin(to));
     } catch (error) {
       live.toast(`${file.name}: ${errorText(error)}`, { bad: true });
     } finally {

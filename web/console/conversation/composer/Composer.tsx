@@ -22,6 +22,7 @@ import { number, t } from '../../i18n';
 import { CommandKeys, perform, useCommand, usePrefs, useTip } from '../../keyboard/KeyListener';
 import { useFilter } from '../../lists/FilterButton';
 import { heldByOther, asked, owns, parked, resolved, takes } from '../../lists/groups';
+import { replyOutlastsMerge } from '../../merging/useMergedDrafts';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { allows, allowsCommand, masksContacts } from '../../session/role';
 import { useCopies } from '../../side/useCopies';
@@ -35,7 +36,7 @@ import { touch, usePhone } from '../../ui/mediaQuery';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { rich } from '../../ui/rich';
 import { resolveAndContinue } from '../resolveAndContinue';
-import { recipientOf } from '../rows';
+import { conversationLabel, recipientOf } from '../rows';
 import { useAwaited } from '../useReturning';
 import { whisper } from '../whisper';
 import type { Mode } from './drafts';
@@ -326,6 +327,12 @@ export function Composer({ row, own, ref }: Props) {
         <div className="bar warn ro" role="status" style={{ marginBottom: 8 }}>
           <Icon name="warn" className="sm" />
           <span>{t(email ? 'unreachableNoMail' : 'unreachableNoAddress')}</span>
+        </div>
+      )}
+      {!note && (draft.text !== '' || tray.entries.length > 0) && replyOutlastsMerge(live, row) && (
+        <div className="bar warn ro" role="alert" style={{ marginBottom: 8 }}>
+          <Icon name="warn" className="sm" />
+          <span>{t('replyAfterUnmerge', { conversation: conversationLabel(row) })}</span>
         </div>
       )}
       {other && <RivalStrip name={other.name} at={other.at} />}

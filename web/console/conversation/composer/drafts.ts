@@ -1,5 +1,5 @@
 import type { Action, Named, Store } from '@parley/client';
-import { type DraftPart, PARAGRAPH, splitDraft } from '../../merging/draftParts';
+import { type DraftPart, type FileOrigin, PARAGRAPH, splitDraft } from '../../merging/draftParts';
 
 export type Mode = 'reply' | 'note';
 
@@ -10,7 +10,8 @@ export type SideSlot = `side.${string}`;
  * A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, and `actions` are those that
  * are sent with a text, both as JSON. `answer` is the canned response that a text comes from. `original` is what the
  * reply was before it was translated, `copies` has its fields Cc and Bcc as JSON, and `toAll` the choice whether it goes
- * to the people in copy. `parts` says what was written for merged conversations, as JSON.
+ * to the people in copy. `parts` says what was written for merged conversations, and `sources` which
+ * conversations were merged into this one while the reply existed, both as JSON.
  */
 type Kind =
   | Mode
@@ -21,12 +22,19 @@ type Kind =
   | 'only'
   | 'leftNote'
   | 'original'
+  | 'sources'
   | `${Mode}.${'actions' | 'answer' | 'parts'}`;
 
 /** The fields of an open conversation, whose texts are newer than the stored ones. */
 interface Editor {
   save: () => void;
   load: () => void;
+}
+
+/** What the merges of an open conversation mean for its reply. */
+interface Merges {
+  sources: readonly string[];
+  answeredSource: () => string | undefined;
 }
 
 /** Drafts of one agent, per conversation and kind, in a store that survives a reload. */
@@ -37,7 +45,7 @@ export class Drafts {
   #erased = new Set<string>();
   #fields = new Map<string, (text: string, separator: string) => void>();
   #editors = new Map<string, Editor>();
-  #answeredSources = new Map<string, () => string | undefined>();
+  #merges = new Map<string, Merges>();
 
   constructor(store: Store, agent: string, hasFiles: (conv: string, mode: Mode) => boolean = () => false) {
     this.#store = store;
@@ -59,14 +67,16 @@ export class Drafts {
     const name = this.name(conv, kind);
     const stays = text.trim() !== '' && !this.#erased.has(conv);
     if ((kind === 'reply' || kind === 'note') && (!stays || this.get(conv, kind) === '')) {
-      const source = stays && kind === 'reply' ? this.#answeredSources.get(conv)?.() : undefined;
+      const source = stays && kind === 'reply' ? this.#merges.get(conv)?.answeredSource() : undefined;
       this.#setParts(conv, kind, source ? [{ source, before: '', text }] : []);
     }
+    if (stays && kind === 'reply') this.#recordSources(conv);
     if (stays) return this.#store.set(name, text);
     this.#store.remove(name);
     if (kind === 'reply' || kind === 'note') this.setCanned(conv, kind, [], undefined);
     if (kind === 'reply') this.set(conv, 'original', '');
     if (kind === 'reply') this.set(conv, 'leftNote', '');
+    if (kind === 'reply') this.set(conv, 'sources', '');
     return true;
   }
 
@@ -205,13 +215,41 @@ export class Drafts {
     });
   }
 
-  /** Asks which source a reply answers when it is begun, until the returned function is called. */
-  onBegin(conv: string, answeredSource: () => string | undefined): () => void {
-    this.#answeredSources.set(conv, answeredSource);
+  /**
+   * Asks which source a reply answers when it is begun, until the returned function is called. sources are the
+   * conversations that are merged into this one.
+   */
+  onBegin(conv: string, answeredSource: Merges['answeredSource'], sources: readonly string[] = []): () => void {
+    this.#merges.set(conv, { sources, answeredSource });
+    if (this.get(conv, 'reply') !== '') this.#recordSources(conv);
     return () => {
       this.#editors.get(conv)?.save(); // a reply may have been begun, and not be stored yet
-      this.#answeredSources.delete(conv);
+      this.#merges.delete(conv);
     };
+  }
+
+  /** Stores the fields of a conversation if it is open, and returns its reply. */
+  currentReply(conv: string): string {
+    this.#editors.get(conv)?.save();
+    return this.get(conv, 'reply');
+  }
+
+  /** Returns the origin of a file that is attached to the reply now. The file is for the same customer as more text. */
+  fileOrigin(conv: string): FileOrigin {
+    const merges = this.#merges.get(conv);
+    const begun = this.currentReply(conv) !== '';
+    const mergedFrom = begun ? this.#parts(conv, 'reply').at(-1)?.source : merges?.answeredSource();
+    return { mergedFrom, sources: merges?.sources };
+  }
+
+  /** Returns the conversations that were merged into this one at some time while its reply existed. */
+  sources(conv: string): string[] {
+    return JSON.parse(this.get(conv, 'sources') || '[]') as string[];
+  }
+
+  #recordSources(conv: string): void {
+    const sources = new Set([...this.sources(conv), ...(this.#merges.get(conv)?.sources ?? [])]);
+    if (sources.size > 0) this.set(conv, 'sources', JSON.stringify([...sources]));
   }
 
   #parts(conv: string, mode: Mode): DraftPart[] {

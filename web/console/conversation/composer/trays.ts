@@ -2,13 +2,14 @@ import type { FileRef, Limits, Refusal, Store } from '@parley/client';
 import { stillThere } from '../../../kit/files';
 import { size } from '../../format/clock';
 import { t } from '../../i18n';
+import type { FileOrigin } from '../../merging/draftParts';
 import { errorText } from '../../session/errorText';
 import type { Mode, SideSlot } from './drafts';
 
 /** The message to which a file belongs. */
 export type TrayName = Mode | SideSlot;
 
-export interface Entry {
+export interface Entry extends FileOrigin {
   id: number;
   mode: TrayName;
   name: string;
@@ -26,8 +27,6 @@ export interface Entry {
   /** The uploaded share, 0 to 1. */
   progress?: number;
   abort: AbortController;
-  /** The merged conversation in which it was attached. */
-  mergedFrom?: string | undefined;
 }
 
 export type Send = (conv: string, file: File, abort: AbortSignal, progress: (part: number) => void) => Promise<FileRef>;
@@ -37,7 +36,7 @@ type FileLimits = Limits & { file_types?: string[] };
 
 const FINAL = new Set(['too_large', 'file_refused']);
 
-type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at' | 'mergedFrom'>;
+type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at' | keyof FileOrigin>;
 
 const lost = (e: Entry): Entry => ({ ...e, state: 'failed', file: undefined, words: t('attachAgain'), final: true });
 
@@ -98,7 +97,7 @@ export class Trays {
     return [...this.#all.values()].some((list) => list.some((e) => e.state === 'going'));
   }
 
-  add(conv: string, mode: TrayName, files: readonly File[], mergedFrom?: string): void {
+  add(conv: string, mode: TrayName, files: readonly File[], origin?: FileOrigin): void {
     const max = this.#limits(conv, mode);
     let room = this.#room(conv, mode);
     const fresh = files.map((source): Entry => {
@@ -108,7 +107,7 @@ export class Trays {
         name: source.name || 'picture.png',
         size: source.size,
         source,
-        mergedFrom,
+        ...origin,
         state: 'going',
         abort: new AbortController(),
       };
@@ -157,9 +156,14 @@ export class Trays {
     this.#move(list, from, to, merged ? from : undefined);
   }
 
-  /** Moves the files of a source back from its former target, and reports whether there were any. */
-  unmerge(source: string, target: string): boolean {
-    const list = this.of(target).filter((e) => e.mergedFrom === source);
+  /**
+   * Moves the files of a source back from its former target, and reports whether there were any. If the whole text of
+   * the reply has gone back, so do its files, except those that the target had before the merge.
+   */
+  unmerge(source: string, target: string, wholeReply = false): boolean {
+    const list = this.of(target).filter((e) =>
+      e.mergedFrom ? e.mergedFrom === source : wholeReply && e.sources?.includes(source),
+    );
     if (list.length > 0) this.#move(list, target, source);
     return list.length > 0;
   }
@@ -175,9 +179,12 @@ export class Trays {
     for (const { id } of list) this.remove(from, id);
     for (const mode of ['reply', 'note'] as const) {
       const files = list.filter((e) => e.mode === mode).flatMap((e) => e.source ?? []);
-      if (files.length > 0) this.add(to, mode, files, mergedFrom);
+      if (files.length > 0) this.add(to, mode, files, { mergedFrom });
     }
-    this.#set(to, [...this.of(to), ...list.filter((e) => !e.source).map((e) => lost({ ...e, mergedFrom }))]);
+    this.#set(to, [
+      ...this.of(to),
+      ...list.filter((e) => !e.source).map((e) => lost({ ...e, mergedFrom, sources: [] })),
+    ]);
   }
 
   /** Removes all files of a conversation. */
@@ -222,6 +229,7 @@ export class Trays {
         file: e.file,
         at: e.at,
         mergedFrom: e.mergedFrom,
+        sources: e.sources,
       }));
     const [name, text] = [this.#prefix + conv, JSON.stringify(kept)];
     if (kept.length === 0) this.#store.remove(name);
