@@ -136,6 +136,7 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
 
   await field.fill('Unsent /kay');
   await page.getByRole('option', { name: /^Send a kayak back/ }).waitFor();
+  await field.press('ArrowDown'); // the canned response
   await field.press('ArrowDown');
   await check(marta, 'card-slash');
   await field.press('Control+Enter');

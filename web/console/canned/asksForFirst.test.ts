@@ -2,10 +2,15 @@ import type { Canned } from '@parley/client';
 import { expect, test } from 'vitest';
 import { asksForFirst, matching, slashWord } from './cannedList';
 
-const all = [{ short: 'holiday', text: 'Have a nice day' }] as Canned[];
+const all = [
+  { short: 'holidays', text: 'We are closed' },
+  { short: 'holiday', text: 'Have a nice day' },
+] as Canned[];
 
 test.each([
   ['12 EUR /day', false, false],
+  ['40 EUR /h', false, false],
+  ['Dear Anna,\n/hol', false, false],
   ['12 EUR /', false, false],
   ['/day', true, false],
   ['/', true, true],

@@ -11,12 +11,13 @@ const PAGE = 200;
 const folded = (text: string) => fold(text.trim());
 
 /**
- * Those that match a word: short names first that begin with it, then those that have it, then texts. The order among
- * them stays.
+ * Those that match a word: first the short name that is the word, then short names that begin with it, then those that
+ * have it, then texts. The order among them stays.
  */
 export function matching(all: readonly Canned[], word: string): Canned[] {
   const query = folded(word);
   const rank = ({ short, text }: Canned) => {
+    if (folded(short) === query) return -1;
     const at = folded(short).indexOf(query);
     return at === 0 ? 0 : at > 0 ? 1 : folded(text).includes(query) ? 2 : 3;
   };
@@ -85,8 +86,8 @@ export function slashWord(text: string, caret: number): { from: number; word: st
 
 /**
  * Whether a slash and a word ask for the first entry of their list, so that Enter takes it. A slash is also ordinary
- * text, as in "12 EUR /day". So the word must begin the short name of `first`, or the slash must begin a message that
- * Enter would otherwise send.
+ * text, as in "40 EUR /h". So within a text, the word must be the whole short name of `first`. At the beginning, it is
+ * enough that the word begins the short name, or that Enter would otherwise send the message.
  */
 export function asksForFirst(
   typed: { from: number; word: string },
@@ -94,5 +95,7 @@ export function asksForFirst(
   sends: boolean,
 ): boolean {
   if (typed.from === 0 && (sends || typed.word === '')) return true;
-  return first !== undefined && typed.word !== '' && folded(first.short).startsWith(folded(typed.word));
+  if (!first) return false;
+  const [short, word] = [folded(first.short), folded(typed.word)];
+  return typed.from === 0 ? short.startsWith(word) : short === word;
 }
