@@ -20,7 +20,7 @@ import { Sheet, SheetTitle } from '../ui/Sheet';
 import { Slots } from '../ui/Slots';
 import { Colleagues as Mentionable, useMention } from './composer/useMention';
 import { withIds } from './mentions';
-import { MentionedReaders, NewReaders, UnknownMentions } from './NewReaders';
+import { MentionedReaders, NewReaders, MentionHints } from './NewReaders';
 import { conversationLabel } from './rows';
 
 /** More names than anybody reads; the others are found by name. */
@@ -147,7 +147,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
         )}
         {chosen?.kind === 'agent' && <NewReaders row={row} agents={[chosen]} invited />}
         <MentionedReaders row={row} note={note} />
-        {mention.list.length === 0 && <UnknownMentions note={note} />}
+        {mention.list.length === 0 && <MentionHints note={note} />}
         {error && (
           <p className="t-bad" role="alert">
             {chosen && (

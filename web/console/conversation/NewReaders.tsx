@@ -6,7 +6,9 @@ import { useAgents } from '../session/useAgents';
 import { useTeams } from '../session/useTeams';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
-import { mentioned, unknownMentions } from './mentions';
+import { firstNameMentions, mentioned, unknownMentions } from './mentions';
+
+const HINT = { gap: 6, margin: '8px 12px 0' };
 
 interface Props {
   row: Row;
@@ -24,7 +26,7 @@ export function NewReaders({ row, agents, invited }: Props) {
   const outside = agents.filter(({ id }) => !readers.some((r) => r.includes(id)) && !present.some((a) => a?.id === id));
   if (outside.length === 0) return null;
   return (
-    <div className="meta row" role="status" style={{ gap: 6, margin: '8px 12px 0' }}>
+    <div className="meta row" role="status" style={HINT}>
       <Icon name="eye" className="sm" />
       <span>
         {rich(t(invited ? 'invitationGivesAccess' : 'mentionGivesAccess'), {
@@ -42,19 +44,38 @@ function useMentionable(note: string) {
   return { ...found, teams: useTeams() };
 }
 
-/** Names the words of a note that begin with an "@" and mention nobody. */
-export function UnknownMentions({ note }: { note: string }) {
+/** Says whom the first names of a note mention, and which words that begin with an "@" mention nobody. */
+export function MentionHints({ note }: { note: string }) {
   const { agents, teams, loaded } = useMentionable(note);
+  const all = [...agents, ...teams];
+  const now = { unknown: unknownMentions(note, all), firstNames: firstNameMentions(note, all) };
   // In a large centre each key starts a new request, during which the last result stays.
-  const [names, setNames] = useState('');
-  const now = loaded ? unknownMentions(note, [...agents, ...teams]).join(', ') : names;
-  if (now !== names) setNames(now);
-  if (names === '') return null;
+  const [shown, setShown] = useState<typeof now>({ unknown: [], firstNames: [] });
+  if (loaded && JSON.stringify(now) !== JSON.stringify(shown)) setShown(now);
   return (
-    <div className="meta row t-warn" role="status" style={{ gap: 6, margin: '8px 12px 0' }}>
-      <Icon name="warn" className="sm" />
-      <span>{rich(t('mentionsNobody'), { names: <bdi>{names}</bdi> })}</span>
-    </div>
+    <>
+      {shown.firstNames.map(([word, name]) => (
+        <div key={word} className="meta row" role="status" style={HINT}>
+          <Icon name="eye" className="sm" />
+          <span>
+            {rich(t('firstNameMentions'), {
+              word: <bdi>{word}</bdi>,
+              name: (
+                <bdi>
+                  <b>{name}</b>
+                </bdi>
+              ),
+            })}
+          </span>
+        </div>
+      ))}
+      {shown.unknown.length > 0 && (
+        <div className="meta row t-warn" role="status" style={HINT}>
+          <Icon name="warn" className="sm" />
+          <span>{rich(t('mentionsNobody'), { names: <bdi>{shown.unknown.join(', ')}</bdi> })}</span>
+        </div>
+      )}
+    </>
   );
 }
 

@@ -11,7 +11,7 @@ import { useActiveQueues } from '../session/useQueues';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Sheet } from '../ui/Sheet';
 import { withIds } from './mentions';
-import { UnknownMentions } from './NewReaders';
+import { MentionHints } from './NewReaders';
 import { recipientOf } from './rows';
 
 /** The button for a ticket without a conversation, for a customer who has telephoned, for example. */
@@ -128,7 +128,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
           {t('ticketText')}
           <textarea className="in" dir="auto" rows={4} required {...field('text')} />
         </label>
-        <UnknownMentions note={form.text} />
+        <MentionHints note={form.text} />
         {!row && !customer && (
           <label>
             {t('customerName')}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { row } from '../../client/fake';
-import { agentsFor, atWord, toldOf, unknownMentions, withIds, withNames } from './mentions';
+import { agentsFor, atWord, firstNameMentions, toldOf, unknownMentions, withIds, withNames } from './mentions';
 
 const agents = [
   { id: 'agt_1', name: 'Jonas' },
@@ -41,6 +41,15 @@ test.each([
   const names = ['Jonas Berger', 'Élodie Desrosiers', 'Anna Nowak', 'Anna Weber', 'Anna-Lena Roth'];
   const all = [...names.map((name, i) => ({ id: `agt_${i + 1}`, name })), { id: 'tem_1', name: 'Support DE' }];
   expect([withIds(text, all), unknownMentions(text, all)]).toEqual([sent, unknown]);
+});
+
+test('the writer is told whom a first name mentions, because she may mean somebody else', () => {
+  const active = agents.slice(1);
+  expect(firstNameMentions('@Jonas Weber promised a refund. Ask @Jonas or @elodie', active)).toEqual([
+    ['@Jonas', 'Jonas Berger'],
+    ['@elodie', 'Élodie Desrosiers'],
+  ]);
+  expect(firstNameMentions('@Jonas Berger, @elodie desrosiers and @Anna', active)).toEqual([]);
 });
 
 test('a ticket that a colleague has created for the agent is not a mention; a later note in it is', () => {

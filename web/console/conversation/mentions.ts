@@ -98,6 +98,14 @@ export function mentioned<A extends Named>(text: string, agents: readonly A[]): 
   return [...new Set(atNames(text, agents).flatMap(({ who }) => who ?? []))];
 }
 
+/** The first names of a note that are mentions, each with the whole name of its agent. The writer may mean another. */
+export function firstNameMentions(text: string, agents: readonly Named[]): [word: string, name: string][] {
+  const pairs = atNames(text, agents).flatMap(({ name, who }): [string, string][] =>
+    who && fold(name) !== fold(who.name) ? [[`@${name}`, who.name]] : [],
+  );
+  return [...new Map(pairs)];
+}
+
 /** The words of a note that look like mentions, but name nobody or several agents. Times and ids are none. */
 export function unknownMentions(text: string, agents: readonly Named[]): string[] {
   const unknown = atNames(text, agents).filter(({ name, who }) => !who && /^(?!agt_|tem_)\p{L}/u.test(name));

@@ -231,6 +231,7 @@ export const words = {
   fileUploading: 'ما زال أحد الملفات قيد الرفع',
   variablesMissing: 'لم تُرسل. استبدل {names} أو احذفها أولًا.',
   mentionGivesAccess: 'من خارج {queue}: {names}. تتيح الإشارة قراءة هذه المحادثة وملاحظاتها.',
+  firstNameMentions: '{word} إشارة إلى {name}.',
   mentionsNobody: 'ليست إشارة إلى أحد: {names}. اكتب الاسم الكامل لزميل أو لفريق.',
   invitationGivesAccess: '{names} من خارج {queue}، وتتيح الدعوة قراءة الرسائل، ثم الملاحظات بعد قبولها.',
   pressAgainToSend: 'اضغط مرة أخرى للإرسال رغم ذلك',

@@ -245,6 +245,7 @@ export const words = {
   variablesMissing: 'Nicht gesendet. Ersetzen oder löschen Sie zuerst {names}.',
   mentionGivesAccess:
     'Nicht in {queue}: {names}. Die Erwähnung erlaubt es, dieses Gespräch und seine Notizen zu lesen.',
+  firstNameMentions: '{word} erwähnt {name}.',
   mentionsNobody: 'Keine Erwähnung: {names}. Schreiben Sie den vollständigen Namen einer Person oder eines Teams.',
   invitationGivesAccess:
     '{names} ist nicht in {queue} und kann dann die Nachrichten lesen, nach dem Annehmen auch die Notizen.',

@@ -110,6 +110,7 @@ export const words = {
   fileUploading: 'A file is still being uploaded',
   variablesMissing: 'Not sent. Replace or delete {names} first.',
   mentionGivesAccess: 'Not in {queue}: {names}. The mention lets them read this conversation and its notes.',
+  firstNameMentions: '{word} mentions {name}.',
   mentionsNobody: 'Not a mention: {names}. Write the full name of a colleague or a team.',
   invitationGivesAccess: '{names} is not in {queue}, and can then read the messages, and the notes after accepting.',
   pressAgainToSend: 'Press again to send it anyway',

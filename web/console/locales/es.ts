@@ -238,6 +238,7 @@ export const words = {
   fileUploading: 'Todavía se está subiendo un archivo',
   variablesMissing: 'No se ha enviado. Sustituye o elimina primero {names}.',
   mentionGivesAccess: 'Fuera de {queue}: {names}. La mención permite leer esta conversación y sus notas.',
+  firstNameMentions: '{word} menciona a {name}.',
   mentionsNobody: 'No es una mención: {names}. Escribe el nombre completo de una persona o de un equipo.',
   invitationGivesAccess: '{names} no está en {queue} y podrá leer los mensajes y, tras aceptar, las notas.',
   pressAgainToSend: 'Pulsa otra vez para enviarlo de todos modos',

@@ -241,6 +241,7 @@ export const words = {
   fileUploading: 'Un fichier est encore en cours d’envoi',
   variablesMissing: 'Non envoyé. Remplacez ou supprimez d’abord {names}.',
   mentionGivesAccess: 'Hors de {queue} : {names}. La mention permet de lire cette conversation et ses notes.',
+  firstNameMentions: '{word} mentionne {name}.',
   mentionsNobody: 'Personne n’est mentionné par {names}. Écrivez le nom complet d’un collègue ou d’une équipe.',
   invitationGivesAccess:
     '{names} n’est pas dans {queue} et pourra lire les messages, puis les notes après avoir accepté.',

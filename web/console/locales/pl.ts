@@ -237,6 +237,7 @@ export const words = {
   fileUploading: 'Trwa jeszcze przesyłanie pliku',
   variablesMissing: 'Nie wysłano. Najpierw zastąp lub usuń {names}.',
   mentionGivesAccess: 'Spoza kolejki {queue}: {names}. Wzmianka pozwala czytać tę rozmowę i jej notatki.',
+  firstNameMentions: '{word} to wzmianka o osobie: {name}.',
   mentionsNobody: 'To nie jest wzmianka: {names}. Wpisz pełne imię i nazwisko osoby lub nazwę zespołu.',
   invitationGivesAccess:
     '{names} nie należy do kolejki {queue}, a uzyska wgląd w wiadomości, po przyjęciu także w notatki.',

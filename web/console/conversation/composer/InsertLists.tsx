@@ -26,7 +26,7 @@ import { Icon } from '../../ui/Icon';
 import { lazySheet } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
 import { useDrawn } from '../../ui/useDrawn';
-import { MentionedReaders, UnknownMentions } from '../NewReaders';
+import { MentionedReaders, MentionHints } from '../NewReaders';
 import { firstName, fullName, givenName } from '../firstName';
 import { type Article, useArticleSearch } from '../useArticleSearch';
 import { enterSends } from './enterSends';
@@ -97,7 +97,7 @@ export function InsertLists({ row, note, box, draft, ref, early, sheet, setSheet
         </div>
       )}
       {note && draft.text.includes('@') && <MentionedReaders row={row} note={draft.text} />}
-      {note && open !== mention && <UnknownMentions note={draft.text} />}
+      {note && open !== mention && <MentionHints note={draft.text} />}
       <ActionChips actions={draft.actions} set={(rest) => (draft.setActions(rest), box.current?.focus())} />
       {canned.reading && <ArticleSheet {...canned.reading} field={field} />}
       {sheet && (
