@@ -1,9 +1,14 @@
 import type { Event } from '@parley/client';
 
-/** What has become of the e-mail with a reply. */
-export type MailOutcome = 'waiting' | 'mailed' | 'failed';
+/** What has become of the e-mail with a reply. It is needless if the customer has read the reply in the chat first. */
+export type MailOutcome = 'waiting' | 'mailed' | 'failed' | 'needless';
 
-const OUTCOMES: Record<string, MailOutcome | undefined> = { requested: 'waiting', sent: 'mailed', failed: 'failed' };
+const OUTCOMES: Record<string, MailOutcome | undefined> = {
+  requested: 'waiting',
+  sent: 'mailed',
+  failed: 'failed',
+  needless: 'needless',
+};
 
 /** Returns the outcome of each reply that an e-mail has had, by the reply's seq. */
 export function mailedReplies(events: readonly Event[]): Map<number, MailOutcome> {
