@@ -97,10 +97,12 @@ test('ci: an agent forwards a message, answers the carrier, and replies with cop
   await errorAt('Cc', 'Allowed domains');
   await field('Cc').fill('store@shop.example');
   await marta.box.press('Control+Enter');
-  await page.locator('.m', { hasText: 'claims@shop.example' }).getByText('Sent', { exact: true }).waitFor();
+  const copied = page.locator('.m', { hasText: 'claims@shop.example' });
+  await copied.getByText('Not delivered yet').waitFor();
   await field('Bcc').waitFor({ state: 'detached' });
   await centre.pass(20_000); // after which replies to tickets are sent
   assert.match(await mail('The poles come soon.'), /^Cc: .*store@shop\.example/m);
+  await copied.getByText('Sent by e-mail').waitFor();
 
   // Cc stays until it is removed, also after a reload. Bcc does not.
   const toAll = page.getByLabel('Reply to all store@shop.example');
