@@ -93,9 +93,10 @@ func (d *distributor) filled(q id.ID, at uint64, list []routing.Waiting) {
 	d.follow(q, kept)
 }
 
-// reroute wakes a queue that has waiting conversations but no members, or that may have been closed, so that it moves them to another queue.
+// reroute wakes a queue that has no members, or that may have been closed, so that it moves its waiting conversations to another queue.
 func (d *distributor) reroute(c *centre.Config, q id.ID) {
-	if d.index.Waiting(q) > 0 && (!c.Served(q) || c.Queue(q).OverflowsWhen(centre.Closed|centre.Unstaffed)) {
+	// The index lacks a conversation whose entry is not committed yet. Nothing else would move it out of a queue without members.
+	if !c.Served(q) || d.index.Waiting(q) > 0 && c.Queue(q).OverflowsWhen(centre.Closed|centre.Unstaffed) {
 		d.s.wakes.wakeOutOfTurn(id.Ref{Kind: id.Queue, ID: q})
 	}
 }
