@@ -146,7 +146,9 @@ func (w *writer) body(body any, set []byte) {
 		w.flag(`,"notice":`, m.Notice)
 		w.flag(`,"failed":`, m.Failed)
 		w.named(`,"sent_by":`, m.SentBy)
-		w.nonZero(`,"public_seq":`, int64(m.PublicSeq))
+		if m.PublicSeq != 0 {
+			w.uint(`,"public_seq":`, m.PublicSeq)
+		}
 		if m.People != nil {
 			w.value(`,"people":`, m.People)
 		}
