@@ -297,6 +297,7 @@ func TestATicketGivesTheSameAccessAfterAMove(t *testing.T) {
 	withHRAt(t, 0, func(h *hrCentre) {
 		hr := h.mail(hrInbox, eva, "Eva", nil)
 		shared := h.ticket(h.admin, protocol.Ticket{Contact: h.contactOf(hr)})
+		h.expect("", h.admin, "resolve", protocol.OfConv{Conv: shared})
 		h.expect("", h.admin, "delete", protocol.OfConv{Conv: shared}) // closes it
 		h.expect("", h.admin, "restore", protocol.OfConv{Conv: shared})
 		closed, _ := id.Parse(id.Conversation, shared)

@@ -53,6 +53,7 @@ var unmarked = []string{"Started.greeting", "Started.proactive", "Started.langua
 	"ArticleCard.title", "ArticleCard.url", // of a published article
 	"RatingRequest.via", "RatingRequest.reason", "RatingState.excluded", "RatingState.language",
 	"Posted.detected_language",
+	"MergeChanges.attributes", // keys, which are configuration
 	// Of notes by an assistant, which integration/bot tests:
 	"ToolStep.name", "ToolStep.reason", "ToolStep.email", "ModelReasoning.text", "ModelReasoning.signature",
 }
