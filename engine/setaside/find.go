@@ -28,6 +28,7 @@ func (v viewer) seesInbox(inbox []byte) bool {
 }
 
 // sees reports whether the viewer may read an e-mail. One that answers a conversation may quote it, so the queue of that conversation decides.
+// For another one it is the queue that its inbox had when it arrived, which entries of 0.6.0 do not record.
 func (v viewer) sees(m *asd.Mail) bool {
 	if len(m.Queue) > 0 {
 		return v.seesQueue(m.Queue)

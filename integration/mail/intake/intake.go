@@ -191,7 +191,13 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	t.answered = id.FromBytes(answered.GetId())
+	quoted := answered
+	if quoted == nil {
+		if quoted, err = t.quotedByAuthor(ctx); err != nil {
+			return "", err
+		}
+	}
+	t.answered = id.FromBytes(quoted.GetId())
 	t.side, err = t.referencedSide(ctx, answered)
 	if err != nil {
 		return "", err

@@ -150,14 +150,19 @@ func (t *taken) wentTo(address string) bool {
 // continuedInCopy returns the ticket that began with an e-mail of another recipient to which this one replies, if the sender was in copy of it.
 func (t *taken) continuedInCopy(ctx context.Context) (*conv.View, error) {
 	for _, other := range normal(slices.Concat(t.mail.Addressees, t.mail.Cc)) {
-		mail := *t.mail
-		mail.From = receive.Address{Address: other}
-		c, err := (&taken{Intake: t.Intake, mail: &mail, from: mail.From, inbox: t.inbox}).continued(ctx)
+		c, err := t.continuedBy(ctx, other)
 		if err != nil || slices.Contains(c.GetCopied(), t.from.Address) {
 			return c, err
 		}
 	}
 	return nil, nil
+}
+
+// continuedBy is continued for the tickets of somebody other than the sender.
+func (t *taken) continuedBy(ctx context.Context, address string) (*conv.View, error) {
+	mail := *t.mail
+	mail.From = receive.Address{Address: address}
+	return (&taken{Intake: t.Intake, mail: &mail, from: mail.From, inbox: t.inbox}).continued(ctx)
 }
 
 // addPeople adds to a message who has sent it to whom. to is the conversation that it joins, or nil if it begins one.

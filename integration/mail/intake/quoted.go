@@ -2,12 +2,14 @@ package intake
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/integration/mail/receive"
 	"parley/service"
 )
 
@@ -21,6 +23,28 @@ func (t *taken) quotedConversations() []id.ID {
 		all = append(all, t.answered)
 	}
 	return all
+}
+
+// maxQuotedAuthors is how many addresses of a quotation are looked up.
+const maxQuotedAuthors = 5
+
+// quotedByAuthor returns the ticket that has an e-mail to which this one refers, or nil. It is for an answer to a
+// customer's e-mail that does not go to the customer. Only the quotation then names the author, whose record lists the
+// ticket. That gives the sender no part in the ticket.
+func (t *taken) quotedByAuthor(ctx context.Context) (*conv.View, error) {
+	if len(t.mail.References) == 0 {
+		return nil, nil
+	}
+	for _, author := range normal(receive.AddressesIn(t.mail.Quoted+"\n"+t.mail.Text, maxQuotedAuthors)) {
+		v, err := t.continuedBy(ctx, author)
+		if errors.As(err, new(*Held)) { // a record in quarantine must not hold up the e-mails of others
+			continue
+		}
+		if v != nil || err != nil {
+			return v, err
+		}
+	}
+	return nil, nil
 }
 
 // quotesAnother reports whether the e-mail answers another conversation than the one that gets it. to is

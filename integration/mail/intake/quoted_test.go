@@ -133,3 +133,36 @@ func TestAQuotationThatNoOriginalKeepsIsNamedAsLeftOut(t *testing.T) {
 		}
 	})
 }
+
+// These answers refer only to the customer's e-mail, and do not go to the customer.
+func TestAnErasureFindsTheAnswersToACustomersEmail(t *testing.T) {
+	const (
+		carl, tom = "carl@carrier.example", "tom@carrier.example"
+		quotation = "\n\nOn Sunday, Ann Quellberg <ann@example.org> wrote:\n> They pinch my bunions.\n"
+		reference = "In-Reply-To: <1@mail.example.org>"
+	)
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		r.take(r.mail(ann, helpdesk, "They pinch my bunions.", "Cc: "+carl), "")
+		first := r.count(ann, 1)[0]
+		r.take(r.mail(tom, helpdesk, "Our driver is ill."+quotation, reference), "")
+		r.take(r.mail(carl, helpdesk, strings.Repeat("The route is long.\n", 700)+quotation, reference), "")
+		r.take(r.mail(carl, helpdesk, "I am away."+quotation, reference, "Auto-Submitted: auto-replied"), "")
+		suspended := func() int {
+			return len(must[*protocol.SetAsideOK](r, "set_aside_mails", protocol.FindSetAside{}).Mails)
+		}
+		if n := suspended(); n != 1 {
+			t.Fatalf("%d e-mails are suspended", n)
+		}
+		long := r.count(carl, 1)[0]
+
+		must[any](r, "erase", protocol.Erase{Contact: id.Format(id.Contact, id.FromBytes(first.Contact))})
+		time.Sleep(time.Minute)
+		if n := r.found("bunions"); n > 0 || r.found("driver") != 1 || suspended() > 0 {
+			t.Errorf("%d conversations have the quotation, and %d e-mails are suspended", n, suspended())
+		}
+		wholeText := r.messages(long)[1].Attachments[0]
+		if want := 700 * len("The route is long.\n"); wholeText.Size > int64(want+2) {
+			t.Errorf("%s has %d bytes, and so the quotation", wholeText.Name, wholeText.Size)
+		}
+	})
+}

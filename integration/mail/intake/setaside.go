@@ -96,6 +96,13 @@ func (t *taken) entry(ctx context.Context, why *aside) (*asd.Mail, error) {
 			return nil, err
 		}
 	}
+	if t.about == nil && t.mail != nil {
+		var err error
+		if t.about, err = t.quotedByAuthor(ctx); err != nil {
+			return nil, err
+		}
+	}
+	e.Queue = t.Service.Backend.Config().Inbox(t.inbox).GetQueue() // its readers must not follow a later change of the inbox
 	if v := t.about; v != nil && v.ErasedAt == 0 {
 		e.Conversation, e.Queue = v.Id, v.Queue
 		returned := why.reason == asd.Reason_BOUNCE || why.reason == asd.Reason_COMPLAINT || why.reason == asd.Reason_LOOP

@@ -72,6 +72,14 @@ var (
 	addressInText = regexp.MustCompile(`[\pL\d][\pL\d.%+'_-]*@[\pL\d.-]+\pL`)
 )
 
+// AddressesIn returns the first n e-mail addresses of a text.
+func AddressesIn(text string, n int) (all []Address) {
+	for _, address := range addressInText.FindAllString(text, n) {
+		all = append(all, Address{Address: address})
+	}
+	return all
+}
+
 // mailboxIn reads a sender as mail programs write it into a text: "Ann <ann@example.org>", "**Ann** [mailto:ann@example.org]".
 func mailboxIn(text string) Address {
 	all := addressInText.FindAllString(text, 10)
