@@ -325,6 +325,7 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   );
   const reply = page.locator('.m.out', { hasText: 'It is on its way, Ben.' });
   await reply.getByText('Saved, not delivered').waitFor();
+  await page.locator('.cv', { hasText: 'Ben' }).getByText('Not sent').waitFor();
   await look('card', page.locator('.log').getByText('The reply has not reached the customer'));
   await page.getByRole('button', { name: 'Send now' }).click();
   assert.match(await mail(earlier + 3), /It is on its way, Ben/);
