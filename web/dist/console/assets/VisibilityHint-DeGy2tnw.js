@@ -1,1 +1,0 @@
-import{Mi as e,f as t,h as i,ji as r}from"./first-CavWx96q.js";import{n}from"./locales-CJnLQ0xL.js";function a(){let a=r();i();let o=e(e=>e.queues!==null&&e.queues.length<t(e).length),s=a.session.customRole?.scope;return s===`own`?n(`youSeeOwn`):s===`team`?n(`youSeeTeam`):o?n(`whichYouSee`):null}export{a as t};

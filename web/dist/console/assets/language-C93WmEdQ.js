@@ -1,1 +1,0 @@
-import{a as e,m as t,u as n}from"./i18n-lOFgrD3K.js";var r=n(t()).catch(()=>n(`en`)).then(e);export{r as t};

@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-lOFgrD3K.js";var{t}=e();export{t};

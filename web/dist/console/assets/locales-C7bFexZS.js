@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-lOFgrD3K.js";var{t,count:n,list:r}=e();export{t as n,n as t};

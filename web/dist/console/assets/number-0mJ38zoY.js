@@ -1,1 +1,0 @@
-var e=e=>Math.abs(Number(e))>2**53-1;export{e as t};

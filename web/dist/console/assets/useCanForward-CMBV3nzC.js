@@ -1,1 +1,0 @@
-import{Mi as e,Or as t,ji as n,kr as r,wi as i}from"./first-CavWx96q.js";function a(a){let{id:o,role:s}=n().session.agent;return e(({current:e,rows:n,queues:c})=>{let l=n.get(a);return!l||l.deleted_at||e!==a||!i(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||r(l,o)||t(c,l)})}export{a as t};

@@ -1,1 +1,0 @@
-import{Mi as e}from"./first-CavWx96q.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,0 +1,1 @@
+import{Li as e}from"./first-DFMtEBYO.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
