@@ -9,6 +9,7 @@ import (
 	"encoding/base32"
 	"encoding/binary"
 	"slices"
+	"strings"
 
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -18,16 +19,21 @@ import (
 // Path is what precedes the token in the address of a link.
 const Path = "/files/"
 
-// A token is the signature, the conversation, the seq and the beginning of the file's hash.
+// A token is Prefix, the signature, the conversation, the seq and the beginning of the file's hash.
+// It has only letters and digits, which filters that rewrite links do not escape, so it can be found
+// in a quoted e-mail.
 const (
+	Prefix          = "flnk1"
+	Alphabet        = "abcdefghijklmnopqrstuvwxyz234567"
+	SignatureLength = signatureBytes * 8 / 5 // characters
+
 	signatureBytes = 15
 	hashBytes      = 6
 	seqAt          = signatureBytes + len(id.ID{})
 	hashAt         = seqAt + 8
 )
 
-// encoding has only letters and digits, which filters that rewrite links do not escape.
-var encoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567")
+var encoding = base32.NewEncoding(Alphabet)
 
 // Link is the content of a token.
 type Link struct {
@@ -53,12 +59,12 @@ func (l Link) Names(file *conv.Attachment) bool { return bytes.HasPrefix(file.Ha
 func (l Link) Token(key centre.SecretKey) string {
 	content := append(binary.BigEndian.AppendUint64(l.Conversation.Bytes(), l.Seq), l.hash[:]...)
 	signature := key.Derive("file link", content)
-	return encoding.EncodeToString(slices.Concat(signature[:signatureBytes], content))
+	return Prefix + encoding.EncodeToString(slices.Concat(signature[:signatureBytes], content))
 }
 
 // Parse returns the link of a token, or false if none of the keys has signed it.
 func Parse(token string, keys []centre.SecretKey) (Link, bool) {
-	b, err := encoding.DecodeString(token)
+	b, err := encoding.DecodeString(strings.TrimPrefix(token, Prefix))
 	if err != nil || len(b) != hashAt+hashBytes {
 		return Link{}, false
 	}

@@ -21,10 +21,10 @@ const (
 	minBase64Line = 60 // programs write 64 to 76 characters
 )
 
-// WithoutSecretLinks returns a message in which the secrets of parley's sign-in and rating links
-// are overwritten with x. Replies and bounces quote such links. Whoever reads one in a ticket could
-// sign in as the invited agent, or rate as the customer. The bytes of the message are changed, and
-// not the parsed text, because the original is kept too.
+// WithoutSecretLinks returns a message in which the secrets of parley's sign-in, rating and file
+// links are overwritten with x. Replies and bounces quote such links. Whoever reads one in a ticket
+// could sign in as the invited agent, rate as the customer, or open a file of another conversation.
+// The bytes of the message are changed, and not the parsed text, because the original is kept too.
 func WithoutSecretLinks(raw []byte) []byte {
 	if hidden := hideLinks(raw, maxForwards); hidden != nil {
 		return hidden
@@ -45,8 +45,10 @@ func hideLinks(text []byte, depth int) (hidden []byte) {
 			overwrite(at[2], secretCharacter.ReplaceAll(text[at[2]:at[3]], []byte("x")))
 		}
 	}
-	for at := range ratingSignatures(text) {
-		overwrite(at, []byte("x"))
+	for _, token := range signedTokens {
+		for at := range token.signatures(text) {
+			overwrite(at, []byte("x"))
+		}
 	}
 	for at := 0; at < len(text) && depth > 0; {
 		n, encoded := nextBlock(text[at:])

@@ -51,7 +51,7 @@ func withMegabytes(p *conv.Posted, sizes ...int64) *conv.Posted {
 	return p
 }
 
-var linkToken = regexp.MustCompile(`https://chat\.example/files/([a-z2-7]+)`)
+var linkToken = regexp.MustCompile(`https://chat\.example/files/([a-z0-9]+)`)
 
 // filesOfLastMail returns the names of the attached files, and those of the files to which the links lead.
 func filesOfLastMail(t *testing.T, l *postedLog) (attached, linked string) {

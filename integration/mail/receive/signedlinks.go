@@ -5,18 +5,31 @@ import (
 	"iter"
 	"strings"
 
+	"parley/service/filelink"
 	"parley/service/ratinglink"
 )
 
-// ratingSignatures yields the position of each character in the signatures of rating links.
+// signedToken describes the tokens of a kind of link. They begin with a prefix and a signature.
+type signedToken struct {
+	prefix   string
+	alphabet string
+	length   int // of the signature, in characters
+}
+
+var signedTokens = []signedToken{
+	{ratinglink.Prefix, ratinglink.Alphabet, ratinglink.SignatureLength},
+	{filelink.Prefix, filelink.Alphabet, filelink.SignatureLength},
+}
+
+// signatures yields the position of each character in the signatures of such tokens.
 // It is no regular expression, because those take seconds for a large message.
-func ratingSignatures(text []byte) iter.Seq[int] {
+func (t signedToken) signatures(text []byte) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for start, c := range text {
-			if c != ratinglink.Prefix[0] {
+			if c != t.prefix[0] {
 				continue
 			}
-			for _, at := range ratingSignature(text, start) {
+			for _, at := range t.signature(text, start) {
 				if !yield(at) {
 					return
 				}
@@ -25,16 +38,16 @@ func ratingSignatures(text []byte) iter.Seq[int] {
 	}
 }
 
-// ratingSignature returns the positions of a signature if a token begins at a position.
-func ratingSignature(text []byte, at int) (positions []int) {
-	for i := range len(ratinglink.Prefix) {
-		if at == len(text) || text[at] != ratinglink.Prefix[i] {
+// signature returns the positions of a signature if a token begins at a position.
+func (t signedToken) signature(text []byte, at int) (positions []int) {
+	for i := range len(t.prefix) {
+		if at == len(text) || text[at] != t.prefix[i] {
 			return nil
 		}
 		at = skipWrapping(text, at+1)
 	}
-	for range ratinglink.SignatureLength {
-		if at == len(text) || strings.IndexByte(ratinglink.Alphabet, text[at]) < 0 {
+	for range t.length {
+		if at == len(text) || strings.IndexByte(t.alphabet, text[at]) < 0 {
 			return nil
 		}
 		positions = append(positions, at)

@@ -4,7 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
 	"parley/integration/mail/receive"
+	"parley/service/filelink"
 	"parley/service/ratinglink"
 )
 
@@ -31,6 +35,25 @@ func TestRatingLinksAreOverwritten(t *testing.T) {
 		got := receive.WithoutSecretLinks([]byte(other))
 		if string(got) != other {
 			t.Errorf("%q became %q", other, got)
+		}
+	}
+}
+
+func TestFileLinksAreOverwritten(t *testing.T) {
+	key := centre.SecretKey{Derive: func(string, []byte) id.ID { return id.ID{1, 2, 3} }}
+	token := filelink.To(id.ID{1: 7}, 3, &conv.Attachment{Hash: []byte("a hash")}).Token(key)
+	rest := token[len(filelink.Prefix)+filelink.SignatureLength:]
+	hidden := filelink.Prefix + strings.Repeat("x", filelink.SignatureLength) + rest
+	if _, opens := filelink.Parse(hidden, []centre.SecretKey{key}); opens {
+		t.Error("the overwritten token opens the file")
+	}
+	for name, encode := range transferEncodings {
+		message := func(token string) string {
+			link := "https://chat.example" + filelink.Path + token[:20] + "\r\n> " + token[20:]
+			return "From: cy@example.org\r\n\r\n" + encode("> Download large.mp4:\r\n> "+link)
+		}
+		if got := receive.WithoutSecretLinks([]byte(message(token))); string(got) != message(hidden) {
+			t.Errorf("%s:\n%s", name, got)
 		}
 	}
 }
