@@ -8,6 +8,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	. "parley/node/nodetest"
 )
@@ -185,4 +186,47 @@ func TestAnErasureFollowsAShownNameThroughASignIn(t *testing.T) {
 			t.Error("her chat has his name, or lacks hers")
 		}
 	})
+}
+
+func TestAnErasureRemovesWhatAnUndoneMergeOfTicketsHasCopied(t *testing.T) {
+	names, addresses := []string{"Anna Quist", "Ben Zorn"}, []string{"anna@example.org", "ben@example.org"}
+	for erased, name := range names {
+		check := func(t *testing.T, r *sideRig) {
+			var tickets, records []string
+			visitors := []*Client{r.Visitor(2), r.Visitor(3)}
+			for i, v := range visitors {
+				ticket := protocol.Ticket{Name: names[i], Email: addresses[i], Subject: "Tent", Text: "Hello?"}
+				tickets = append(tickets, Do[protocol.StartOK](v, "ticket", ticket).Conv)
+				records = append(records, r.admin.Row(tickets[i]).Contact)
+			}
+			Do[any](r.admin, "merge_contacts", protocol.MergeContacts{
+				Contact: records[1], With: records[0], Email: true,
+			})
+			Do[any](r.admin, "merge_conversations", protocol.MergeConversations{
+				Conv: tickets[0], Into: tickets[1], MergedContact: records[0],
+			})
+			Do[any](visitors[0], "send", protocol.Send{Conv: tickets[0], Text: "Any news?"})
+			target, _ := id.Parse(id.Conversation, tickets[1])
+			r.Node.Assign(target, gatewaytest.Ana)
+			Do[any](r.ana, "send", protocol.Send{Conv: tickets[1], Text: "Soon."})
+			r.Pass(time.Minute)
+			Do[any](r.admin, "unmerge_conversation", protocol.OfConv{Conv: tickets[0]})
+			r.Pass(time.Second)
+
+			m, other := &mistake{sideRig: r}, 1-erased
+			if !m.keeps(tickets[other], name) && !m.keeps(tickets[other], addresses[erased]) {
+				t.Fatal("nothing was copied")
+			}
+			m.erase(records[erased])
+			for _, text := range []string{name, addresses[erased]} {
+				if m.anyKeeps(text, records[other], tickets...) {
+					t.Errorf("%q is kept: %s", text, r.admin.Call("history", protocol.History{Conv: tickets[other]}))
+				}
+			}
+			if !m.keeps(tickets[other], names[other]) || !m.keeps(tickets[other], addresses[other]) {
+				t.Error("the other customer has lost their own name or address")
+			}
+		}
+		t.Run(name, func(t *testing.T) { withSides(t, check) })
+	}
 }
