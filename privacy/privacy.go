@@ -21,6 +21,8 @@ type Options struct {
 
 	// List reads this node's index of conversations. Only retention periods need it.
 	List func(context.Context, *listing.Query) (*listing.Page, error)
+	// Searchable says that the nodes have the search index, in which an erasure then looks for quotations.
+	Searchable bool
 	// Purged asks all nodes whether their files may still contain text that was erased before the call: Purges.Check.
 	// nil: receipts wait for no node.
 	Purged func(ctx context.Context) (done, waiting []*era.Node, err error)

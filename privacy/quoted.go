@@ -7,12 +7,10 @@ import (
 	"slices"
 
 	"parley/engine/channel"
-	"parley/engine/contact"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/engine/msg/ctc"
 	"parley/engine/spelling"
 	"parley/privacy/quotation"
 )
@@ -25,7 +23,8 @@ type erasedText struct {
 	messages  []event.Event
 	subjects  []string
 	customer  []string // the customer's names and addresses
-	addresses []string // of everybody else who has written or got one of its e-mails
+	email     string   // the customer's address at the time of the event that is being read
+	addresses []string // of everybody who has written or got one of its e-mails
 	quotedIn  []id.ID  // the conversations that have got an answer to one of its e-mails
 	targets   []id.ID  // of its merges, and of those of the conversations that quote it
 }
@@ -52,6 +51,9 @@ func (r *redaction) maskAllQuotations() error {
 	if err != nil {
 		return err
 	}
+	if err := r.recordAnswers(unrecorded); err != nil {
+		return err
+	}
 	visited := map[id.ID]bool{r.source.ID: true}
 	for next := slices.Concat(erased.quotedIn, unrecorded); len(next) > 0; next = next[1:] {
 		if visited[next[0]] {
@@ -70,10 +72,14 @@ func (r *redaction) maskAllQuotations() error {
 
 func (r *redaction) readErased() (*erasedText, error) {
 	erased := &erasedText{}
-	for from := uint64(1); from <= r.order.Upto; from += erasedEvents {
+	// The log goes on behind the erasure with the answers that an earlier attempt has recorded.
+	for from := uint64(1); ; {
 		events, err := r.stored.Events(from, erasedEvents)
 		if err != nil {
 			return nil, err
+		}
+		if len(events) == 0 {
+			break
 		}
 		for _, raw := range events {
 			e, err := event.Decode(raw.Data, r.stored.Type.Event)
@@ -83,6 +89,7 @@ func (r *redaction) readErased() (*erasedText, error) {
 			if !e.IsTombstone() {
 				erased.add(&e)
 			}
+			from = raw.Seq + 1
 		}
 	}
 	config := r.eraser.node.Config()
@@ -105,11 +112,14 @@ func (t *erasedText) add(e *event.Event) {
 	case *conv.Event_Started:
 		t.subjects = append(t.subjects, b.Started.Subject)
 		t.customer = append(t.customer, b.Started.Name, b.Started.Email)
+		t.email = cmp.Or(b.Started.Email, t.email)
 	case *conv.Event_KindSet:
 		t.subjects = append(t.subjects, b.KindSet.Subject)
 		t.customer = append(t.customer, b.KindSet.Name, b.KindSet.Email)
+		t.email = cmp.Or(b.KindSet.Email, t.email)
 	case *conv.Event_ContactSet:
 		t.customer = append(t.customer, b.ContactSet.Name, b.ContactSet.Email)
+		t.email = cmp.Or(b.ContactSet.Email, t.email)
 	case *conv.Event_Mail:
 		t.addresses = append(t.addresses, b.Mail.To)
 	case *conv.Event_Quoted:
@@ -117,56 +127,15 @@ func (t *erasedText) add(e *event.Event) {
 	case *conv.Event_Posted:
 		people := b.Posted.People
 		t.messages = append(t.messages, *e)
+		if isEmail(e) {
+			t.addresses = append(t.addresses, t.email)
+		}
 		t.addresses = append(t.addresses, people.GetFrom())
 		t.addresses = append(t.addresses, slices.Concat(people.GetTo(), people.GetCc(), people.GetBcc())...)
 		if subject := b.Posted.Side.GetSubject(); subject != "" {
 			t.subjects = append(t.subjects, subject)
 		}
 	}
-}
-
-// unrecordedAnswers finds the answers that the log does not name: those from before cluster version 8,
-// and those whose headers name no e-mail that parley knows. It looks at the later conversations on the
-// cards of the people who have got an e-mail.
-func (r *redaction) unrecordedAnswers(erased *erasedText) (found []id.ID, _ error) {
-	x := r.eraser
-	for _, address := range erased.addresses {
-		card, err := x.node.View(r.ctx, id.Ref{Kind: id.Contact, ID: contact.ByEmail(x.node.Derive, address)})
-		if ignoreUnknown(err) != nil {
-			return nil, err
-		}
-		record, _ := card.(*ctc.View)
-		for _, l := range record.GetConversations() {
-			other := id.Ref{Kind: id.Conversation, ID: id.FromBytes(l.Conversation)}
-			if l.At < erased.view.StartedAt || other == r.source {
-				continue
-			}
-			answers, err := r.answers(other, erased)
-			if ignoreUnknown(err) != nil {
-				return nil, err
-			}
-			if answers {
-				found = append(found, other.ID)
-			}
-		}
-	}
-	return found, nil
-}
-
-// answers reports whether a conversation has the subject of the erased one, and an e-mail that repeats
-// a whole message of it. Automatic messages and canned responses are in many conversations, and do not count.
-func (r *redaction) answers(other id.Ref, erased *erasedText) (found bool, _ error) {
-	view, err := r.eraser.node.View(r.ctx, other)
-	if err != nil || !erased.hasSubjectOf(view.(*conv.View)) {
-		return false, err
-	}
-	err = r.eraser.eachEvent(r.ctx, other, func(e *event.Event) {
-		found = found || isEmail(e) && slices.ContainsFunc(erased.messages, func(m event.Event) bool {
-			p := postedIn(&m)
-			return !m.By.IsAutomatic() && len(p.Answer) == 0 && quotation.Repeats(postedIn(e), p.Text)
-		})
-	})
-	return found, err
 }
 
 func (t *erasedText) hasSubjectOf(v *conv.View) bool {

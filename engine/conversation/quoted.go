@@ -10,7 +10,8 @@ import (
 const QuotedSince = quotedSince
 
 // recordQuoted records that another conversation has got an answer to an e-mail of this one. An erasure
-// reads these events to find the quotations.
+// reads these events to find the quotations. It also adds those that it finds itself, so an erased
+// conversation records them too.
 //
 // Errors: entity.ErrForbidden, entity.ErrClusterVersion, entity.ErrInvalid.
 func (d *draft) recordQuoted(q *conv.Quoted) error {
@@ -21,8 +22,6 @@ func (d *draft) recordQuoted(q *conv.Quoted) error {
 		return entity.ErrClusterVersion
 	case other.IsZero() || other == d.env.Self.ID:
 		return entity.ErrInvalid
-	case d.erasedAt != 0:
-		return nil
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Quoted{Quoted: q}})
 	return nil

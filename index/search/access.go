@@ -28,8 +28,11 @@ func newAccess(search *listing.Search, config *centre.Config) *access {
 	return &access{search: search, config: config, tookPart: lookup{field: fieldTraits, term: trait(traitReader, padded(search.Viewer)...)}}
 }
 
+// byCluster reports whether the cluster itself searches. It has no viewer, and finds what anybody can find.
+func byCluster(search *listing.Search) bool { return len(search.Viewer) == 0 }
+
 func (a *access) sees(scope string) bool {
-	return conversation.SeenBy(scopeView(scope), a.config, id.FromBytes(a.search.Viewer))
+	return byCluster(a.search) || conversation.SeenBy(scopeView(scope), a.config, id.FromBytes(a.search.Viewer))
 }
 
 func (a *access) covers(scope string) bool {

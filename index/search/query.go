@@ -92,7 +92,8 @@ func (x *Index) fill(ctx context.Context, found *listing.Found, top *page, p *pl
 		d := newDialogue(r.id)
 		d.masked = p.masked
 		err = d.follow(events, config)
-		readable := err == nil && len(events) > 0 && d.mayRead(config, viewer)
+		readable := err == nil && len(events) > 0 &&
+			(d.mayRead(config, viewer) || byCluster(top.search) && d.findable())
 		notesHidden := readable && d.hideNotes(config, viewer)
 		switch {
 		case !readable, (phrase || notesHidden || d.lostText || d.view.Seq != uint64(r.seq)) && !d.matches(p, known):

@@ -63,7 +63,10 @@ func New(o Options) (*Core, error) {
 			return nil, errors.Join(err, c.closeIndexes())
 		}
 	}
-	c.Eraser = privacy.New(privacy.Options{Now: o.Actors.Now, Logger: o.Actors.Logger, List: c.List.Query, Purged: o.Purged, CPU: o.Actors.QueryCPU})
+	c.Eraser = privacy.New(privacy.Options{
+		Now: o.Actors.Now, Logger: o.Actors.Logger, List: c.List.Query, Searchable: c.Search != nil,
+		Purged: o.Purged, CPU: o.Actors.QueryCPU,
+	})
 	o.Actors.Handlers = append(c.Eraser.Handlers(), o.Actors.Handlers...)
 	if c.Actors, err = actornode.New(o.Actors); err != nil {
 		return nil, errors.Join(err, c.closeIndexes())

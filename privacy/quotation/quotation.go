@@ -58,10 +58,15 @@ func (s *Source) AddText(text string, copies bool) {
 		switch words := spellings(wordsOf(line)); {
 		case len(words) < runWords:
 			s.add(words, asQuotedLine)
-		case copies && len(words) >= copyWords && utf8.RuneCountInString(line) >= copyLength:
+		case copies && IsLong(line):
 			s.add(words, anywhere)
 		}
 	}
+}
+
+// IsLong reports whether a text is so long that two people hardly write it by chance.
+func IsLong(text string) bool {
+	return utf8.RuneCountInString(text) >= copyLength && len(wordsOf(text)) >= copyWords
 }
 
 // AddName adds a name, an address or the name of a file, which is found in any part of a quoted line.
@@ -132,9 +137,26 @@ func (p phrase) counts(words []word, i int, lines []line) bool {
 
 // Repeats reports whether a message has all words of a text, which has at least one, in their order.
 func Repeats(p *conv.Posted, text string) bool {
-	words := spellings(wordsOf(text))
-	spaced := func(words []string) string { return " " + strings.Join(words, " ") + " " }
-	return len(words) > 0 && strings.Contains(spaced(spellings(wordsOf(p.Text+"\n"+p.Quoted))), spaced(words))
+	return Contains(p.Text+"\n"+p.Quoted, text)
+}
+
+// Quotes is Repeats for the quoted lines of a message.
+func Quotes(p *conv.Posted, text string) bool {
+	return hasRun(slices.Concat(quotedWords(p.Text, false), quotedWords(p.Quoted, true)), wordsOf(text))
+}
+
+// quotedWords leaves out the sender's own lines. collapsed is as in linesOf.
+func quotedWords(text string, collapsed bool) []word {
+	lines := linesOf(text, collapsed)
+	return slices.DeleteFunc(wordsOf(text), func(w word) bool { return lines[w.line] == own })
+}
+
+// Contains reports whether a text has all words of a part, which has at least one, in their order.
+func Contains(text, part string) bool { return hasRun(wordsOf(text), wordsOf(part)) }
+
+func hasRun(all, run []word) bool {
+	spaced := func(words []word) string { return " " + strings.Join(spellings(words), " ") + " " }
+	return len(run) > 0 && strings.Contains(spaced(all), spaced(run))
 }
 
 // RepeatsSubject reports whether a subject is another one, which is not empty, behind prefixes such as "Re:".

@@ -50,7 +50,8 @@ func TestOnlyWhatIsQuotedIsFound(t *testing.T) {
 		for _, r := range s.Find(p) {
 			got = redact.Range(got, int(r.Start), int(r.End))
 		}
-		if got = blocks.ReplaceAllString(got, "#"); got != tt.want {
+		got = blocks.ReplaceAllString(got, "#")
+		if got != tt.want {
 			t.Errorf("%s: %q, want %q", tt.name, got, tt.want)
 		}
 	}
