@@ -58,7 +58,8 @@ export function EraseAsk({ title, of, erase, close, warning, children }: Ask) {
         <div>
           <h3>{t('eraseStays')}</h3>
           <p>
-            {t(of === 'customer' ? 'eraseBanStays' : 'eraseCardStays')} {t('eraseFiguresStay')}
+            {t(of === 'customer' ? 'eraseBanStays' : 'eraseCardStays')} {t('eraseFiguresStay')}{' '}
+            {t('eraseQuotationsStay')}
           </p>
         </div>
         {warning}

@@ -35,6 +35,8 @@ export const words = {
     'Dieser Kunde hat auch Gespräche in Warteschlangen, die Sie nicht sehen. Fragen Sie jemanden, der alle Warteschlangen sieht.',
   eraseFiguresStay:
     'Wer wann in welcher Warteschlange was getan hat, damit Berichte stimmen. Ältere Sicherungen, gespeicherte Dateien und gesendete E-Mails bleiben unverändert.',
+  eraseQuotationsStay:
+    'In anderen Gesprächen können der Name des Kunden und kurze, unvollständige oder häufige Zitate bleiben. Suchen Sie anschließend danach.',
   eraseUnderstood: 'Mir ist klar, dass sich das nicht rückgängig machen lässt.',
   eraseCancel: 'Abbrechen',
   eraseFailed: 'Nicht gelöscht. {why}',

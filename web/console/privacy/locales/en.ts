@@ -35,6 +35,8 @@ export const words = {
     'This customer also has conversations in queues that you do not see. Ask somebody who sees all queues.',
   eraseFiguresStay:
     'Who did what, when and in which queue, so that reports stay correct. Older backups, saved files and sent e-mails are not changed.',
+  eraseQuotationsStay:
+    'In other conversations, the customer’s name and short, partial or common quotations can stay, so search for them afterwards.',
   eraseUnderstood: 'I understand that this cannot be undone.',
   eraseCancel: 'Cancel',
   eraseFailed: 'Not erased. {why}',

@@ -35,6 +35,8 @@ export const words = {
     'Este cliente también tiene conversaciones en colas que no ves. Pídeselo a alguien que vea todas las colas.',
   eraseFiguresStay:
     'Quién hizo qué, cuándo y en qué cola, para que los informes sigan siendo correctos. Las copias de seguridad anteriores, los archivos guardados y los correos enviados no cambian.',
+  eraseQuotationsStay:
+    'En otras conversaciones pueden quedar el nombre del cliente y citas breves, parciales o habituales, así que búscalos después.',
   eraseUnderstood: 'Entiendo que no se puede deshacer.',
   eraseCancel: 'Cancelar',
   eraseFailed: 'No se ha borrado. {why}',

@@ -35,6 +35,8 @@ export const words = {
     'Ce client a aussi des conversations dans des files que vous ne voyez pas. Demandez à une personne qui voit toutes les files.',
   eraseFiguresStay:
     'Qui a fait quoi, quand et dans quelle file, pour que les rapports restent justes. Les sauvegardes antérieures, les fichiers enregistrés et les e-mails envoyés ne changent pas.',
+  eraseQuotationsStay:
+    'Dans d’autres conversations, le nom du client et des citations courtes, partielles ou courantes peuvent rester. Recherchez-les ensuite.',
   eraseUnderstood: 'Je comprends que c’est irréversible.',
   eraseCancel: 'Annuler',
   eraseFailed: 'Effacement impossible. {why}',

@@ -34,6 +34,8 @@ export const words = {
     'Ten klient ma też rozmowy w kolejkach, których nie widzisz. Poproś osobę, która widzi wszystkie kolejki.',
   eraseFiguresStay:
     'Kto, co, kiedy i w której kolejce zrobił, aby raporty były poprawne. Starsze kopie zapasowe, zapisane pliki i wysłane e-maile pozostają bez zmian.',
+  eraseQuotationsStay:
+    'W innych rozmowach mogą pozostać imię i nazwisko klienta oraz krótkie, częściowe lub typowe cytaty, więc wyszukaj je potem.',
   eraseUnderstood: 'Rozumiem, że tego nie można cofnąć.',
   eraseCancel: 'Anuluj',
   eraseFailed: 'Nie usunięto. {why}',
