@@ -145,6 +145,7 @@ func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.
 		out := s.confirm("", email, env)
 		if env.ClusterVersion >= 3 {
 			out.Effects = append(out.Effects, s.show(&conv.SetContact{Email: email}, s.name, email, env)...)
+			s.awaitAddress(&out, env)
 		}
 		return out, nil
 	}
@@ -159,7 +160,25 @@ func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.
 	}
 	s.pass(&out, &ctc.Merge{Name: name, Email: email}, env)
 	out.Effects = append(out.Effects, s.show(&conv.SetContact{Name: name, Email: email}, cmp.Or(name, s.name), cmp.Or(email, s.email), env)...)
+	if own {
+		s.awaitAddress(&out, env)
+	}
 	return out, nil
+}
+
+// awaitAddress makes the answer wait until the customer's present conversation has the address, so that a transcript
+// which is requested next goes there. That is the newest open conversation, or else the newest one.
+func (s *State) awaitAddress(out *entity.Outcome, env *entity.Env) {
+	foundOpen := false
+	for i, effect := range out.Effects {
+		if effect.Target.Kind != id.Conversation {
+			continue
+		}
+		open := !s.find(effect.Target.ID).GetEnded()
+		if open || !foundOpen {
+			out.Await, foundOpen = env.NextEffect+uint64(i), open
+		}
+	}
 }
 
 // maxRenamed is how many of the newest conversations get the new name of their customer.

@@ -170,8 +170,11 @@ func (s *State) show(set *conv.SetContact, name, email string, env *entity.Env) 
 		set.Record = &conv.Record{}
 	}
 	var out []entity.Send
-	for _, l := range s.newest() {
-		out = append(out, setContact(l, set))
+	older := len(s.conversations) - len(s.newest())
+	for i, l := range s.conversations {
+		if i >= older || set.Email != "" && !l.Ended { // the answer to an old ticket must reach the new address
+			out = append(out, setContact(l, set))
+		}
 	}
 	for _, m := range s.merged {
 		out = append(out, follow(id.FromBytes(m.Contact), &ctc.Follow{Into: env.Self.ID.Bytes(), Name: name, Email: email}, env))
