@@ -8,6 +8,7 @@ import (
 	"parley/actors"
 	"parley/actors/stages"
 	"parley/cluster/journal"
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/routing"
 )
@@ -20,6 +21,7 @@ type flight struct {
 	batch    *journal.Batch
 	items    []item
 	decided  []*decidedCommand // the commands that the batch records
+	config   *centre.Config    // the configuration that the decision has read; nil = the batch has no decision
 	proposed bool
 	result   journal.Result // set by the log, before it sends the flight to the actor
 
@@ -216,6 +218,7 @@ func (e *entityActor) endFlight(f *flight) {
 			}
 		}
 		f.committed()
+		e.wakeIfTargetsMoved(f.config)
 	case journal.Unknown:
 		e.phase = lost
 		for _, i := range f.items {

@@ -31,7 +31,7 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, env *entity.
 		}
 	}()
 	b, events := f.batch, make([]event.Event, len(out.Events))
-	b.Essential = essential(&c.Input)
+	b.Essential, f.config = essential(&c.Input), env.Config
 	for i := range events {
 		if err := e.event(c, &out.Events[i], &events[i], b, env); err != nil {
 			e.discardState(c, err)

@@ -2,6 +2,7 @@ package list
 
 import (
 	"context"
+	"runtime"
 	"slices"
 
 	"parley/engine/centre"
@@ -24,15 +25,27 @@ func (x *Index) MovedTargets(ctx context.Context, c *centre.Config, shards []uin
 	return moved, complete
 }
 
-// movedTargets also reports whether the index has read the whole shard.
+// reviewedAtOnce is the number of conversations whose targets are calculated without releasing the lock of their shard.
+const reviewedAtOnce = 256
+
+// movedTargets also reports whether the index has read the whole shard. Queries and new events do not wait for all of
+// it. A conversation that changes meanwhile may be left out, because its decision has read the new configuration.
 func (s *shard) movedTargets(c *centre.Config) (moved []id.ID, whole bool) {
 	now := s.index.opts.Now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	whole = s.mu.known && !s.mu.partial
+	reviewed := 0
 	for conversation, t := range s.mu.tracked {
 		if t.state.TargetsMoved(c, zone.OrUTC, now) {
 			moved = append(moved, conversation)
 		}
+		reviewed++
+		if reviewed%reviewedAtOnce == 0 {
+			s.mu.Unlock()
+			runtime.Gosched()
+			s.mu.Lock()
+		}
 	}
-	return moved, s.mu.known && !s.mu.partial
+	return moved, whole
 }

@@ -16,8 +16,7 @@ import (
 )
 
 const (
-	// reviewAfter is the time from a change to its review. Decisions that have read the older configuration reach the
-	// index meanwhile, and the changes of one save share a review.
+	// reviewAfter is the time from a change to its review, so that the changes of one save share a review.
 	reviewAfter = time.Second
 	// reviewAgainWithin is the longest delay before an incomplete review is repeated.
 	reviewAgainWithin = time.Minute
@@ -27,7 +26,8 @@ const (
 
 // targetReview wakes the conversations whose targets a change of the configuration has moved, such as new business
 // hours. Lists calculate a target from the present configuration, but a conversation sleeps until the time that it has
-// recorded, so its rules would act late or never. Each node reviews the shards that it leads.
+// recorded, so its rules would act late or never. Each node reviews the shards that it leads. A conversation whose
+// decision is committed after the change is also checked by its own actor, because the review may not see that decision.
 type targetReview struct {
 	requested chan struct{}
 	cancel    context.CancelFunc // nil before start
