@@ -83,6 +83,11 @@ func (d *draft) end() error {
 
 // finish resolves the conversation, and closes it at once if its style requires that. who is zero for the sender of the input.
 func (d *draft) finish(by conv.CloseReason, who event.Author) {
+	d.finishAsOf(cmp.Or(d.resolveRequestedAt, d.now()), by, who)
+}
+
+// finishAsOf is finish for a resolution that counts from an earlier time.
+func (d *draft) finishAsOf(at int64, by conv.CloseReason, who event.Author) {
 	d.endSources(by)
 	owner, r, queued := d.owner, d.r, d.queuedN
 	if d.route == conv.Route_OFFERED {
@@ -93,10 +98,7 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 	after := d.resolvedFor(by)
 	d.finished = true
 	survey := d.offersSurvey() && !d.surveyTooSoon()
-	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue}
-	if d.resolveRequestedAt != 0 {
-		resolved.UndoMs = max(0, d.now()-d.resolveRequestedAt)
-	}
+	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue, UndoMs: max(0, d.now()-at)}
 	if after > 0 && !d.muted {
 		resolved.CloseAt = d.after(after)
 	}

@@ -92,7 +92,8 @@ func (d *draft) restoreStatus(before *conv.StatusBeforeMerge) {
 	case before == nil || d.ended():
 	case before.Status == conv.Status_RESOLVED:
 		if !slices.ContainsFunc(d.merged, isUnfinished) {
-			d.finish(before.Reason, d.actor)
+			// A resolution that is dated before the reopening takes it back, so that reports count neither.
+			d.finishAsOf(d.reopenedAt-1, before.Reason, d.actor)
 		}
 	case !slices.ContainsFunc(d.merged, awaitsReaction) && d.mayReturn():
 		d.parkAgain(&conv.StatusSet{Status: before.Status, Until: before.SnoozedUntil})

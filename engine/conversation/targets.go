@@ -150,8 +150,8 @@ func (d *draft) settleTargets() bool {
 		}
 		now := &conv.Targets{Policy: d.policy(set), Pauses: d.pauses(), Reply: was.GetReply()}
 		reply, resolution := d.clocks(now, d.env.Config, d.env.Location)
-		now.Reply = d.advance(was.GetReply(), reply, d.unansweredSince == 0 && !d.lastByCustomer && !d.lastByBot(), change)
-		now.Resolution = d.advance(was.GetResolution(), resolution, d.ended() && (d.answered || d.assignedAt != 0), change)
+		now.Reply = d.advance(was.GetReply(), reply, d.servedReply(), change)
+		now.Resolution = d.advance(was.GetResolution(), resolution, d.servedResolution(), change)
 		change.Targets = now
 	}
 	if sameTargets(was, change.Targets) {
@@ -162,6 +162,27 @@ func (d *draft) settleTargets() bool {
 		d.enqueue(enqueueOptions{again: true})
 	}
 	return true
+}
+
+// servedReply reports whether a reply has ended the customer's wait. A message that leaves with its source has got none.
+func (d *draft) servedReply() bool {
+	withdrawn := d.losesSource() && d.answerAt != d.now()
+	return d.unansweredSince == 0 && !d.lastByCustomer && !d.lastByBot() && !withdrawn
+}
+
+// servedResolution reports whether the conversation has ended after somebody has worked on it. A resolution that the
+// undoing of a merge restores has counted before.
+func (d *draft) servedResolution() bool {
+	return d.ended() && (d.answered || d.assignedAt != 0) && d.targetTime() >= d.reopenedAt
+}
+
+// targetTime returns the time that is compared with the targets. The clocks stand still from the moment at which an
+// agent resolves the conversation, and catch up if that is undone.
+func (d *draft) targetTime() int64 {
+	if d.ended() {
+		return cmp.Or(d.endedAt, d.now())
+	}
+	return cmp.Or(d.resolveRequestedAt, d.now())
 }
 
 func sameTargets(a, b *conv.Targets) bool {
@@ -219,8 +240,9 @@ func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.T
 			c = Clock{}
 		}
 	}
+	at := d.targetTime()
 	if was != nil && was.Since != c.Since {
-		if late := was.Due != 0 && d.now() > was.Due; was.Result != conv.Result_MISSED && (late || fulfilled) {
+		if late := was.Due != 0 && at > was.Due; was.Result != conv.Result_MISSED && (late || fulfilled) {
 			over := &conv.Clock{Target: was.Target, Since: was.Since, Due: was.Due, Result: conv.Result_MET}
 			if late { // the wake-up has not come yet
 				over.Result = conv.Result_MISSED
@@ -237,9 +259,9 @@ func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.T
 		now.Result = conv.Result_RUNNING
 	}
 	switch {
-	case c.Due != 0 && c.Due <= d.now():
+	case c.Due != 0 && c.Due <= at:
 		now.Result = conv.Result_MISSED
-	case c.Near != 0 && c.Near <= d.now():
+	case c.Near != 0 && c.Near <= at:
 		now.Result = cmp.Or(now.Result, conv.Result_NEAR)
 	}
 	switch {
@@ -256,7 +278,7 @@ func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.T
 
 // targetDeadline is when the next target is near or missed.
 func (c *core) targetDeadline() (first int64) {
-	if c.reason == conv.CloseReason_MERGED {
+	if c.reason == conv.CloseReason_MERGED || c.resolveRequestedAt != 0 {
 		return 0
 	}
 	for _, clock := range [...]*conv.Clock{c.targets.GetReply(), c.targets.GetResolution()} {

@@ -68,6 +68,25 @@ func TestF75TargetsAreNearMissedAndMetOnce(t *testing.T) {
 	k.results("RESOLUTION MET")
 }
 
+func TestTargetsStandStillWhileAResolutionCanBeUndone(t *testing.T) {
+	resolveInTime := func() *talk {
+		k := promised(t, policy(nil, 0, 0, time.Minute))
+		k.advance(55 * time.Second)
+		k.do(event.Agent(ana), &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{AfterMs: 10_000}}})
+		return k
+	}
+	k := resolveInTime()
+	k.advance(10 * time.Second)
+	k.results("RESOLUTION MET")
+
+	k = resolveInTime()
+	k.advance(7 * time.Second)
+	k.do(event.Agent(ana), note("A decision after the target"))
+	k.results("")
+	k.do(customer, say("Wait"))
+	k.results("RESOLUTION MISSED")
+}
+
 // Chatwoot #10178.
 func TestTheReplyClockStopsAtTheResolution(t *testing.T) {
 	k := promised(t, policy(nil, time.Minute, time.Minute, 0))

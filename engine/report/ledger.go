@@ -1,6 +1,8 @@
 package report
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/event"
@@ -51,6 +53,9 @@ func (l *Ledger) Apply(e *event.Event) {
 	if l.positions == nil {
 		l.positions = map[ledgerKey]int{}
 	}
+	if l.progress.TakesBackReopening(e) {
+		l.withdrawReopening()
+	}
 	measured, _ := l.progress.Apply(e)
 	for _, m := range measured {
 		key := ledgerKey{m.Kind, m.At, m.Seq}
@@ -61,6 +66,16 @@ func (l *Ledger) Apply(e *event.Event) {
 		}
 		l.positions[key] = len(l.measured)
 		l.measured = append(l.measured, m)
+	}
+}
+
+// withdrawReopening withdraws the last reopening. That of a conversation which a bot had resolved was not measured.
+func (l *Ledger) withdrawReopening() {
+	for n, m := range slices.Backward(l.measured) {
+		if m.Kind == Kind_REOPENED && m.At == l.progress.Began {
+			l.measured[n] = m.withValue(withdrawn)
+			return
+		}
 	}
 }
 

@@ -29,7 +29,7 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	if len(p.Arrivals) > 0 && p.Arrivals[0].At != m.at {
 		p.Arrivals = nil
 	}
-	m.undo = body.GetResolved().GetUndoMs()
+	m.undo, m.restores = body.GetResolved().GetUndoMs(), p.TakesBackReopening(e)
 	queue, ticket := p.Queue, p.Ticket
 	if !m.apply(body, e.By) && !other {
 		return nil, false
@@ -84,6 +84,7 @@ type measuring struct {
 	at         int64
 	importedAt int64
 	undo       int64 // how long the resolution could be undone, if the event is one
+	restores   bool  // whether the event restores an earlier resolution
 	out        []*Measurement
 }
 
@@ -369,6 +370,10 @@ func (m *measuring) followEnd(body *conv.Event, by event.Author) bool {
 	}
 	if m.Ended || m.IsMerged() {
 		return false
+	}
+	if m.restores {
+		m.restoreEnd()
+		return true
 	}
 	why := body.GetResolved().GetBy()
 	if m.Bot != nil && endsWithBot(why) {

@@ -1,6 +1,9 @@
 package report
 
-import "parley/engine/msg/conv"
+import (
+	"parley/engine/event"
+	"parley/engine/msg/conv"
+)
 
 // Merged counts the sources of merges. They have no outcomes: see Ledger.
 var Merged = &Metric{Name: "merged", Unit: Count, counts: Kind_MERGED,
@@ -30,4 +33,19 @@ func (m *measuring) unmerge() bool {
 	m.out = append(m.out, m.Merge.withValue(withdrawn))
 	m.Merge = nil
 	return true
+}
+
+// restoreEnd handles a resolution that is dated before the last reopening. A merge had reopened the conversation as
+// its target, and is undone. The earlier end stays the only one.
+func (m *measuring) restoreEnd() {
+	m.Uncounted = m.pub
+	m.Ended, m.Held, m.Queued, m.Asked, m.Responded = true, 0, 0, 0, true
+}
+
+// TakesBackReopening reports whether the next event is a resolution that is dated before the last reopening. The
+// caller of Apply then has to replace the earlier outcomes by those of a Ledger.
+func (p *Progress) TakesBackReopening(e *event.Event) bool {
+	body, _ := e.Body.(*conv.Event)
+	undo := body.GetResolved().GetUndoMs()
+	return undo > 0 && e.At.UnixMilli()-undo < p.Began && !p.Ended && !p.IsMerged()
 }

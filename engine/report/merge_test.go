@@ -45,6 +45,11 @@ func TestMergedConversations(t *testing.T) {
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1, resolution_target 1/1"},
 		{"undone for an unanswered message", events{taken, resolved(), merged(), undone},
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 1/1"},
+		{"a target that is resolved again", events{taken, resolved(), undone, taken, resolvedAfterUndo(2001)},
+			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1"},
+		{"a target that is reopened later",
+			events{taken, resolved(), undone, resolvedAfterUndo(1001), undone, taken, resolvedAfterUndo(2000)},
+			"demand 1/0, abandoned 0/1, handling 2/0, reopened 1/2"},
 		{"merged again", events{merged(), undone, queued(sales), merged()}, "merged 1/0"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -73,6 +73,8 @@ func (r *recount) measure(i int) {
 		r.add(i, Kind_PROGRAM_REPLIED, 0).Agent = r.history[i].By.ID.Bytes()
 	case r.replies(i):
 		r.measureReply(i)
+	case r.restoresEnd(i):
+		r.withdrawReopening(i)
 	case b.GetUnassigned() != nil, b.GetStatusSet() != nil, r.ends(i), r.merges(i), r.returnsToBot(i):
 		held := r.heldSince(i)
 		if held >= 0 {
@@ -155,6 +157,17 @@ func (r *recount) withoutUndo(from, to int) int64 {
 	return max(0, r.between(from, to)-undo)
 }
 
+// restoresEnd reports whether the event is a resolution that is dated before the last reopening.
+func (r *recount) restoresEnd(i int) bool {
+	undo := r.body(i).GetResolved().GetUndoMs()
+	return undo > 0 && r.ends(i) && !r.ended(i) && undo > r.between(r.began(i), i)
+}
+
+func (r *recount) withdrawReopening(i int) {
+	seq := r.history[r.began(i)].Seq
+	r.out = slices.DeleteFunc(r.out, func(m *Measurement) bool { return m.Kind == Kind_REOPENED && m.Seq == seq })
+}
+
 // began returns the start, or the last reopening or handover before an event.
 func (r *recount) began(i int) int {
 	return r.last(i, func(n int) bool {
@@ -214,7 +227,7 @@ func (r *recount) measureRequest() {
 
 // showsForm reports whether the event makes the widget ask for a rating.
 func (r *recount) showsForm(i int) bool {
-	if !r.body(i).GetResolved().GetSurvey() || !r.ends(i) || r.ended(i) {
+	if !r.body(i).GetResolved().GetSurvey() || !r.ends(i) || r.ended(i) || r.restoresEnd(i) {
 		return false
 	}
 	return r.isChat(i) || beginsInWidget(r.body(0).GetStarted(), r.history[0].By)

@@ -13,7 +13,8 @@ import (
 const eventsAtOnce = 500
 
 // replaceOutcomes withdraws the outcomes of a conversation that was just merged, or restores them
-// after an undo. It reads the journal, so that other conversations need not keep theirs.
+// after an undo. It also withdraws the reopening of a target that an undo has resolved again. It reads
+// the journal, so that other conversations need not keep theirs.
 func (w *writer) replaceOutcomes(conversation id.ID, p *progress) error {
 	ref := id.Ref{Kind: id.Conversation, ID: conversation}
 	var ledger report.Ledger

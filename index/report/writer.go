@@ -160,7 +160,7 @@ func (w *writer) measure(conversation id.ID, p *progress, e *event.Event) error 
 			return err
 		}
 	}
-	wasMerged := p.IsMerged()
+	wasMerged, takesBack := p.IsMerged(), p.TakesBackReopening(e)
 	measured, changed := p.Apply(e)
 	if !changed {
 		return nil
@@ -178,7 +178,7 @@ func (w *writer) measure(conversation id.ID, p *progress, e *event.Event) error 
 	for _, m := range measured {
 		w.add(p.ordinal, m)
 	}
-	if p.IsMerged() != wasMerged {
+	if p.IsMerged() != wasMerged || takesBack {
 		return w.replaceOutcomes(conversation, p)
 	}
 	return nil
