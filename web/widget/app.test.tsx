@@ -269,7 +269,7 @@ test.each([
 test('the customer of a ticket corrects a mistyped address', async () => {
   const { session, peer, drawn, press, type } = await hosted({ mail: true }, [{ status: 'new', kind: 'ticket' }]);
   session.customer.identity = { name: '', email: 'anna@posteo.exmaple' };
-  expect(await drawn()).toContain('anna@posteo.exmaple');
+  expect(await drawn(), 'the ticket may have another address').toContain('We answer by e-mail, and here');
   await press('Change e-mail address');
   expect(document.activeElement).toMatchObject({ value: 'anna@posteo.exmaple' });
   await type('.change input', 'anna@posteo.example');
@@ -277,6 +277,10 @@ test('the customer of a ticket corrects a mistyped address', async () => {
   expect(peer.of('give_email').map((f) => f.body)).toEqual([{ email: 'anna@posteo.example' }]);
   peer.ok(peer.of('give_email')[0]!);
   expect(await drawn()).toContain('We answer by e-mail to anna@posteo.example');
+  session.setUser({ id: 'u1', email: 'anna@work.example' });
+  expect(await drawn(), 'the server has not got that address').not.toContain('anna@work.example');
+  session.customer.acceptAddress('cnv_2', 'anna@home.example');
+  expect(await drawn(), 'that is the address of another ticket').not.toContain('anna@');
 });
 
 test('a ticket that an agent has shows its number and where the answer goes, and a chat begins beside it', async () => {

@@ -12,19 +12,19 @@ import { useEscape } from './useEscape';
 const SIGNED_EMAIL = 'signed_email';
 
 /** Gives or corrects the e-mail address, also that of the conversations that exist. Errors: Refusal. */
-export async function giveEmail({ connection, customer, drafts }: Session, email: string): Promise<void> {
+export async function giveEmail({ connection, customer, drafts, current }: Session, email: string): Promise<void> {
   await connection.call('give_email', { email }).catch((error) => {
     // The address that the site has signed cannot be replaced by a typed one.
     const signed = customer.signedIn && refusalOf(error).code === 'forbidden';
     throw signed ? new Refusal({ code: SIGNED_EMAIL, message: '' }) : error;
   });
   drafts.set('email', '');
-  customer.identity = { ...customer.identity, email };
+  customer.acceptAddress(current ?? '', email);
 }
 
 /** Two automatic messages: what the e-mail address is for, and the field for it. The answer is no message. */
 export function Ask({ session }: { session: Session }) {
-  const { email } = session.customer.identity;
+  const email = session.customer.givenAddress(session.current);
   const from = session.inbox?.centre || session.inbox?.name || t('we');
   return (
     <>

@@ -25,6 +25,8 @@ export class Customer extends Emitter<Events> {
   #connection: Connection;
   #store: Store;
   #credentials: Credentials;
+  /** The address that the server has accepted since this page was loaded. */
+  #accepted = '';
 
   constructor(connection: Connection, store: Store, credentials: Credentials) {
     super();
@@ -47,6 +49,27 @@ export class Customer extends Emitter<Events> {
   set identity(identity: Identity) {
     this.#store.set('who', JSON.stringify(identity));
     this.emit('change', null);
+  }
+
+  /** Records that the server has accepted an address for a conversation. */
+  acceptAddress(conv: string, email: string): void {
+    this.#accepted = email;
+    this.#store.set('given', JSON.stringify({ conv, email }));
+    this.identity = { ...this.identity, email };
+  }
+
+  /** Returns the address that the customer has last given, if that was for this conversation. */
+  givenAddress(conv: string | null): string {
+    const given = JSON.parse(this.#store.get('given') ?? '{}') as { conv?: string; email?: string };
+    return (given.conv === conv && given.email) || '';
+  }
+
+  /**
+   * Returns where the e-mails of a conversation go, or '' if this page cannot know. The server tells no customer an
+   * address, which may be that of a merged record. One from an earlier visit may have been changed by an agent since.
+   */
+  recipient(conv: string | null): string {
+    return this.givenAddress(conv) === this.#accepted ? this.#accepted : '';
   }
 
   /** The identifier that the page has set. It is empty if the page has set none. */
@@ -78,6 +101,7 @@ export class Customer extends Emitter<Events> {
 
   /** Deletes the name and the address, unless the page has set them. */
   eraseIdentity(): void {
+    this.#store.remove('given');
     if (!this.id) this.#store.remove('who');
   }
 

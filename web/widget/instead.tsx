@@ -14,7 +14,7 @@ import { waitStatus } from './wait';
  */
 export function Instead({ session, stay }: { session: Session; stay: () => void }) {
   const [lacks, setLacks] = useState(!session.customer.identity.email && !session.customer.signedIn);
-  const answer = answerWords(session.inbox?.mail, session.remembered, session.customer.identity.email);
+  const answer = answerWords(session.inbox?.mail, session.remembered, session.customer.recipient(session.current));
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => (box.current?.querySelector('input') ?? box.current)?.focus(), []);
   const [shown] = useState(() => new AbortController());

@@ -24,6 +24,7 @@ export async function leaveMessage(session: Session, email: string, cancelled?: 
     });
     if (session.drafts.get(conv) === text) session.drafts.set(conv, '');
     session.drafts.revision++;
+    if (email && !session.customer.signedIn) session.customer.acceptAddress(left.conv, email);
     if (left.conv !== conv) session.show(left.conv);
   } catch (error) {
     if ((error as Refusal).code !== 'conversation_ended') throw error;

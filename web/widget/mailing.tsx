@@ -14,7 +14,7 @@ import type { Session } from './session';
  */
 export function Mailing({ session, close }: { session: Session; close: () => void }) {
   const [asked, setAsked] = useState({ after: 0, asks: false, fault: '' });
-  const { email } = session.customer.identity;
+  const email = session.customer.recipient(session.current);
   const report = session.thread?.events
     .filter((e) => e.ev === 'mail' && e.body.kind === 'transcript' && e.seq > asked.after)
     .at(-1);

@@ -361,6 +361,8 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
       this.publish();
     });
     outbox.on('sent', ({ item, conv }) => {
+      // The address that the site has signed takes the place of a typed one.
+      if (item.start?.email && !this.customer.signedIn) this.customer.acceptAddress(conv, item.start.email);
       if (conv === item.conv || (this.current !== item.conv && this.current !== NEW)) return;
       this.current = conv;
       this.#loadCurrent();

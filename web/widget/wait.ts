@@ -9,7 +9,7 @@ import type { Session } from './session';
 /** Explains to the customer why the conversation on screen waits. */
 export function waitStatus(session: Session, place = session.place): { title: string; more?: string } {
   if (!session.ticket) return waitWords(place, formerAgent(session.thread?.events ?? []), session.remembered);
-  const answer = answerWords(session.inbox?.mail, session.remembered, session.customer.identity.email);
+  const answer = answerWords(session.inbox?.mail, session.remembered, session.customer.recipient(session.current));
   return ticketWords(session.conv?.number, answer, session.availabilityFor());
 }
 
