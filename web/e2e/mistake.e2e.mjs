@@ -145,7 +145,9 @@ test('an undo by a colleague gives the draft back, and records that stay merged 
 
   await Lindiwe.call('merge_conversations', { conv, into: his.conv });
   await button('Undo merge').click();
-  await marta.page.locator('.toast', { hasText: 'still merged' }).hover();
+  await marta.page.locator('.toast', { hasText: 'still merged' }).waitFor();
+  // The focus keeps the toast. The pointer would not, because the toast moves away from it in a narrow window.
+  await button('Separate the records').focus();
   await look(marta, 'mistake-records');
   await button('Separate the records').click();
   await marta.row('Anna Vogel').click();

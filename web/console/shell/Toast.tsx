@@ -7,8 +7,8 @@ import { restoreFocus } from '../ui/focus';
 import { Icon } from '../ui/Icon';
 
 /**
- * A message about the result of an action. There is one at a time; it stays while the pointer moves over it, and
- * errors stay until they are closed.
+ * A message about the result of an action. There is one at a time; it stays while the pointer moves over it or while
+ * it has the focus, and errors stay until they are closed.
  */
 export function Toast() {
   const live = useLive();
@@ -20,7 +20,8 @@ export function Toast() {
     if (!toast || toast.bad) return;
     const timer = setInterval(
       () => {
-        if (!held.current && live.store.state.toast === toast) live.store.set({ toast: null });
+        const isInUse = held.current || document.activeElement?.closest('.toast');
+        if (!isInUse && live.store.state.toast === toast) live.store.set({ toast: null });
       },
       toast.action ? UNDO_MS - 500 : 6_000,
     );
@@ -43,8 +44,6 @@ export function Toast() {
       role={toast.bad ? 'alert' : 'status'}
       onMouseMove={() => (held.current = true)}
       onMouseLeave={() => (held.current = false)}
-      onFocus={() => (held.current = true)}
-      onBlur={() => (held.current = false)}
     >
       <Icon name={toast.bad ? 'oct' : 'check'} />
       <span className="grow">{toast.words}</span>
