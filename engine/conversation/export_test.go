@@ -56,6 +56,10 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("sent changes: %v and %v", x.sentChanges, y.sentChanges)
 	}
 	x.sentChanges, y.sentChanges = nil, nil
+	if !proto.Equal(x.mail.message(), y.mail.message()) {
+		return fmt.Sprintf("mail: %v and %v", x.mail.message(), y.mail.message())
+	}
+	x.mail, y.mail = mailLedger{}, mailLedger{}
 	if !proto.Equal(&conv.View{Merged: x.merged, Merging: x.merging}, &conv.View{Merged: y.merged, Merging: y.merging}) {
 		return fmt.Sprintf("merges: %v, %v and %v, %v", x.merged, x.merging, y.merged, y.merging)
 	}

@@ -47,8 +47,16 @@ func (d *draft) answerReadTo() uint64 {
 }
 
 // isUnsent reports whether the e-mail with a reply has failed, and has not been sent again.
-func (c *core) isUnsent(pub uint64) bool {
-	return slices.ContainsFunc(c.mail.unsent, func(r *conv.MailRange) bool { return r.After < pub && pub <= r.Upto })
+func (c *core) isUnsent(pub uint64) bool { return inRanges(c.mail.unsent, pub) }
+
+func inRanges(ranges []*conv.MailRange, pub uint64) bool {
+	return slices.ContainsFunc(ranges, func(r *conv.MailRange) bool { return r.After < pub && pub <= r.Upto })
+}
+
+// HasFailed reports whether a message to the customer has failed for good, by e-mail or in a messaging channel.
+func HasFailed(v *conv.View, message *event.Event) bool {
+	return inRanges(v.UnsentMail, message.Pub) ||
+		DeliveryOf(v.Messaging, message.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
 }
 
 // replyDeleted handles the deletion of a reply that had not arrived. The customer has waited all the time, so the
@@ -62,7 +70,7 @@ func (d *draft) replyDeleted() {
 // mailNotDelivered handles an e-mail with replies that has failed for good. Nobody needs to act if it had only
 // automatic messages, or if the customer has read the replies in the chat.
 func (d *draft) mailNotDelivered(m *conv.Mail) {
-	if m.After < d.answerUpto && (m.AnswersEmail || d.readTo < min(m.Upto, d.answerUpto)) {
+	if m.After < d.answerUpto && d.answerReadTo() < min(m.Upto, d.answerUpto) {
 		d.failReply(&conv.ReplyFailed{UnansweredSince: d.now()})
 	}
 }

@@ -219,6 +219,21 @@ func TestT40AFailedReplyToAnEmailReturnsTheChat(t *testing.T) {
 	}
 }
 
+func TestT40AnOldEmailDoesNotReturnAChatThatWasAnsweredSince(t *testing.T) {
+	k := opened(t, centre.Style_LIVE_RETURN)
+	k.cfg.Mailboxes = sending
+	k.do(customer, &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "Any news?", Via: "email"}}})
+	k.do(event.Agent(ana), say("It has left."))
+	late := k.mailsReplies()
+	k.do(customer, say("Hello again"))
+	k.s.Mark(customer, 0, k.do(event.Agent(ana), say("It has left, as I wrote.")).Pub)
+	k.do(event.Agent(ana), resolve)
+	k.mailed(late, conversation.MailGivenUp, nil)
+	if k.is(t, conv.Status_RESOLVED, conv.Route_IDLE, none); k.told(ana) {
+		t.Error("ana is told")
+	}
+}
+
 func TestT40SendingAgainDoesNotAnswerALaterMessage(t *testing.T) {
 	k, _ := repliedTicket(t)
 	k.mailed(k.mailsReplies(), conversation.MailRefused, nil)

@@ -41,6 +41,7 @@ func (c *core) view(earlier *conv.View) *conv.View {
 	v := c.toView(earlier)
 	v.CustomerConnected = len(c.sessions) > 0
 	v.EmailFailed, v.MailNext, v.MailFailedAt = c.mail.failed, c.mail.next, c.mail.failedAt
+	v.UnsentMail = c.mail.unsent
 	if c.reason == conv.CloseReason_BANNED { // no replies are sent
 		v.MailNext, v.MailFailedAt = 0, 0
 	}
@@ -74,7 +75,7 @@ var unnamed = []id.ID{{0xff}}
 // coreOf returns the part of a state that is in a view. Attempts, searches and deadlines are not.
 func coreOf(v *conv.View) (c core) {
 	c.fromView(v)
-	c.mail = mailLedger{failed: v.EmailFailed, next: v.MailNext, failedAt: v.MailFailedAt}
+	c.mail = mailLedger{failed: v.EmailFailed, next: v.MailNext, failedAt: v.MailFailedAt, unsent: v.UnsentMail}
 	if v.CustomerConnected {
 		c.sessions = unnamed
 	}

@@ -99,7 +99,7 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 	if a.Type == "" || e.Imported != nil && e.Imported.Position == 0 || slices.Contains(v.Deleted, e.Seq) {
 		return
 	}
-	a.At, a.Failed = e.At.UnixMilli(), a.Failed || conversation.DeliveryOf(v.Messaging, e.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
+	a.At = e.At.UnixMilli()
 	a.MergedFrom = cmp.Or(mergedFrom(e, p), conversationID(p.GetSide().GetMergedFrom()))
 	a.Additions = additions(body.GetPosted(), v)
 	for i := range a.Additions {
@@ -116,6 +116,9 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 		a.By, a.Author = "bot", c.Integrations[e.By.ID].GetName()
 	default:
 		a.By = "system"
+	}
+	if a.Type == "message" && a.By != "customer" && a.By != "third_party" {
+		a.Failed = a.Failed || conversation.HasFailed(v, e)
 	}
 	to.Events = append(to.Events, a)
 }

@@ -15224,6 +15224,7 @@ type View struct {
 	EmailFailed       bool                   `protobuf:"varint,120,opt,name=email_failed,json=emailFailed,proto3" json:"email_failed,omitempty"`      // the last e-mail to the customer's address came back
 	MailNext          int64                  `protobuf:"varint,200,opt,name=mail_next,json=mailNext,proto3" json:"mail_next,omitempty"`               // an e-mail is not sent yet, and this is the next attempt, unix ms
 	MailFailedAt      int64                  `protobuf:"varint,520,opt,name=mail_failed_at,json=mailFailedAt,proto3" json:"mail_failed_at,omitempty"` // when an e-mail with replies has failed for good; 0 = none, or they were sent again
+	UnsentMail        []*MailRange           `protobuf:"bytes,522,rep,name=unsent_mail,json=unsentMail,proto3" json:"unsent_mail,omitempty"`          // the replies of those e-mails
 	Copies            []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                    // as in State
 	Copied            []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`
 	BlindCopied       []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`
@@ -15767,6 +15768,13 @@ func (x *View) GetMailFailedAt() int64 {
 		return x.MailFailedAt
 	}
 	return 0
+}
+
+func (x *View) GetUnsentMail() []*MailRange {
+	if x != nil {
+		return x.UnsentMail
+	}
+	return nil
 }
 
 func (x *View) GetCopies() []string {
@@ -18176,7 +18184,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xe9\x17\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xa3\x18\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -18258,7 +18266,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06record\x18\x8c\x01 \x01(\v2\x13.parley.conv.RecordR\x06record\x12!\n" +
 	"\femail_failed\x18x \x01(\bR\vemailFailed\x12\x1c\n" +
 	"\tmail_next\x18\xc8\x01 \x01(\x03R\bmailNext\x12%\n" +
-	"\x0email_failed_at\x18\x88\x04 \x01(\x03R\fmailFailedAt\x12\x1d\n" +
+	"\x0email_failed_at\x18\x88\x04 \x01(\x03R\fmailFailedAt\x128\n" +
+	"\vunsent_mail\x18\x8a\x04 \x03(\v2\x16.parley.conv.MailRangeR\n" +
+	"unsentMail\x12\x1d\n" +
 	"\x06copies\x18\xd0\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x1d\n" +
 	"\x06copied\x18\xd1\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12(\n" +
 	"\fblind_copied\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\vblindCopied\x12.\n" +
@@ -19092,45 +19102,46 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	130, // 296: parley.conv.View.verification:type_name -> parley.conv.Verification
 	172, // 297: parley.conv.View.invitations:type_name -> parley.conv.Invitation
 	60,  // 298: parley.conv.View.record:type_name -> parley.conv.Record
-	74,  // 299: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	135, // 300: parley.conv.View.targets:type_name -> parley.conv.Targets
-	190, // 301: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 302: parley.conv.State.kind:type_name -> parley.conv.Kind
-	42,  // 303: parley.conv.State.links:type_name -> parley.conv.Link
-	50,  // 304: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	45,  // 305: parley.conv.State.merging:type_name -> parley.conv.Merging
-	36,  // 306: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 307: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 308: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 309: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 310: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	30,  // 311: parley.conv.State.rank:type_name -> parley.conv.Rank
-	148, // 312: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	159, // 313: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	142, // 314: parley.conv.State.last:type_name -> parley.conv.Posted
-	189, // 315: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 316: parley.conv.State.channel:type_name -> parley.conv.Channel
-	70,  // 317: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	119, // 318: parley.conv.State.bot:type_name -> parley.conv.BotState
-	124, // 319: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	122, // 320: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	130, // 321: parley.conv.State.verification:type_name -> parley.conv.Verification
-	172, // 322: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	60,  // 323: parley.conv.State.record:type_name -> parley.conv.Record
-	182, // 324: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	74,  // 325: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	20,  // 326: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	135, // 327: parley.conv.State.targets:type_name -> parley.conv.Targets
-	133, // 328: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	48,  // 329: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
-	183, // 330: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
-	183, // 331: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	179, // 332: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	333, // [333:333] is the sub-list for method output_type
-	333, // [333:333] is the sub-list for method input_type
-	333, // [333:333] is the sub-list for extension type_name
-	333, // [333:333] is the sub-list for extension extendee
-	0,   // [0:333] is the sub-list for field type_name
+	183, // 299: parley.conv.View.unsent_mail:type_name -> parley.conv.MailRange
+	74,  // 300: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	135, // 301: parley.conv.View.targets:type_name -> parley.conv.Targets
+	190, // 302: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 303: parley.conv.State.kind:type_name -> parley.conv.Kind
+	42,  // 304: parley.conv.State.links:type_name -> parley.conv.Link
+	50,  // 305: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	45,  // 306: parley.conv.State.merging:type_name -> parley.conv.Merging
+	36,  // 307: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 308: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 309: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 310: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 311: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	30,  // 312: parley.conv.State.rank:type_name -> parley.conv.Rank
+	148, // 313: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	159, // 314: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	142, // 315: parley.conv.State.last:type_name -> parley.conv.Posted
+	189, // 316: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 317: parley.conv.State.channel:type_name -> parley.conv.Channel
+	70,  // 318: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	119, // 319: parley.conv.State.bot:type_name -> parley.conv.BotState
+	124, // 320: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	122, // 321: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	130, // 322: parley.conv.State.verification:type_name -> parley.conv.Verification
+	172, // 323: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	60,  // 324: parley.conv.State.record:type_name -> parley.conv.Record
+	182, // 325: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	74,  // 326: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	20,  // 327: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	135, // 328: parley.conv.State.targets:type_name -> parley.conv.Targets
+	133, // 329: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	48,  // 330: parley.conv.State.before_merge:type_name -> parley.conv.StatusBeforeMerge
+	183, // 331: parley.conv.State.email_replies:type_name -> parley.conv.MailRange
+	183, // 332: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	179, // 333: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	334, // [334:334] is the sub-list for method output_type
+	334, // [334:334] is the sub-list for method input_type
+	334, // [334:334] is the sub-list for extension type_name
+	334, // [334:334] is the sub-list for extension extendee
+	0,   // [0:334] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }

@@ -15275,6 +15275,20 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			dAtA[i] = 0x82
 		}
 	}
+	if len(m.UnsentMail) > 0 {
+		for iNdEx := len(m.UnsentMail) - 1; iNdEx >= 0; iNdEx-- {
+			size, err := m.UnsentMail[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
+			if err != nil {
+				return 0, err
+			}
+			i -= size
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+			i--
+			dAtA[i] = 0x20
+			i--
+			dAtA[i] = 0xd2
+		}
+	}
 	if m.MailFailedAt != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.MailFailedAt))
 		i--
@@ -23631,6 +23645,12 @@ func (m *View) SizeVT() (n int) {
 	}
 	if m.MailFailedAt != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.MailFailedAt))
+	}
+	if len(m.UnsentMail) > 0 {
+		for _, e := range m.UnsentMail {
+			l = e.SizeVT()
+			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
 	}
 	if len(m.Copies) > 0 {
 		for _, s := range m.Copies {
@@ -60554,6 +60574,40 @@ func (m *View) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 					break
 				}
 			}
+		case 522:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UnsentMail", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.UnsentMail = append(m.UnsentMail, &MailRange{})
+			if err := m.UnsentMail[len(m.UnsentMail)-1].unmarshalVTDepth(dAtA[iNdEx:postIndex], dEpTh); err != nil {
+				return err
+			}
+			iNdEx = postIndex
 		case 720:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Copies", wireType)
