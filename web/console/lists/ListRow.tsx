@@ -7,7 +7,7 @@ import { InboxTag } from '../conversation/InboxTag';
 import { Chips } from '../conversation/properties/lazyProperties';
 import { byCustomer, nameOf, online, onlineGlyph, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
-import { mailedReplies } from '../conversation/timeline/mailedReplies';
+import { mailedReplies, missesEmail } from '../conversation/timeline/mailedReplies';
 import { clock, moment } from '../format/clock';
 import { oneLine } from '../format/text';
 import { lasted } from '../format/units';
@@ -448,9 +448,10 @@ function Sign({ row, unread, peek, group }: { row: Row; unread: number; peek: bo
   if (status === 'pending' || status === 'unknown') return null;
   const seen = status === 'read' || (own > 0 && (row.seen ?? 0) >= own);
   const delivered = seen || status === 'delivered' || (own > 0 && (row.delivered ?? 0) >= own);
-  if (!row.messaging && !seen) {
-    if (row.mail_failed_at !== undefined) return <span className="rt why t-bad">{t('notSent')}</span>;
-    if (!delivered && !row.customer_online && mailedReplies(events).get(own) !== 'mailed') return null;
+  if (!row.messaging && mailedReplies(events).get(own) !== 'mailed') {
+    const failed = row.mail_failed_at !== undefined && (!seen || missesEmail(events));
+    if (failed) return <span className="rt why t-bad">{t('notSent')}</span>;
+    if (!delivered && !row.customer_online) return null;
   }
   return (
     <span className="rt">

@@ -32,3 +32,10 @@ export function mailedReplies(events: readonly Event[]): Map<number, MailOutcome
   }
   return outcomes;
 }
+
+/** Whether the customer still waits for an e-mail that has failed, even if an open tab has marked its replies as seen. */
+export function missesEmail(events: readonly Event[]): boolean {
+  const last = events.findLast((e) => e.ev === 'message' && e.body.from.kind === 'customer');
+  const wroteByEmail = last?.ev === 'message' && last.body.via === 'email';
+  return wroteByEmail && events.some((e) => e.ev === 'reply_failed' && !e.body.deleted);
+}

@@ -298,3 +298,17 @@ test('a reply says that it was sent only if it has left', () => {
   ]);
   expect(lines(timeline(events, look)).every((line) => line.undelivered)).toBe(true);
 });
+
+test('a refused answer to an e-mail is not seen until its customer writes in the chat', () => {
+  const events = [
+    event('message', { from: customer, text: 'Any news?', via: 'email', public_seq: 2 }),
+    answers('It has left', NOON, { public_seq: 3 }),
+    event('mail', { kind: 'unread', state: 'failed', after: 2, upto: 3 }),
+    event('reply_failed'),
+  ];
+  const row = { seen: events[1]!.seq } as Look['row'];
+  const state = () => lines(timeline(events, { ...look, row }))[1]!.state;
+  expect(state()).toBe('undeliverable');
+  events.push(says('Thank you'));
+  expect(state()).toBe('seen');
+});

@@ -6,7 +6,7 @@ import { t } from '../../i18n';
 import { refusal } from '../../session/errorText';
 import { withNames } from '../mentions';
 import { activity, type ActivityItem, Routing } from './activity';
-import { mailedReplies } from './mailedReplies';
+import { mailedReplies, missesEmail } from './mailedReplies';
 import type { Line, SendState } from './line';
 import { joinToolCalls, type ToolCallItem } from './toolCalls';
 
@@ -304,14 +304,16 @@ function states(items: TimelineItem[], row: Row | undefined, events: readonly Ev
   // parley has not sent the imported replies, so nothing is reported about them.
   const imported = events.findLast((e) => e.imported)?.seq ?? 0;
   const mailed = mailedReplies(events);
+  const missed = missesEmail(events);
   const reached = row?.unreachable
     ? (events.findLast((e) => e.imported || (e.ev === 'mail' && !e.body.side))?.seq ?? 0)
     : Infinity;
   for (const item of items) {
     if (item.kind !== 'line' || item.side !== 'out' || item.state) continue;
+    const seen = item.seq <= (row?.seen ?? 0);
     if (inChannel && item.seq > imported) item.delivery = inChannel.get(item.seq) ?? PENDING;
-    else if (item.seq <= (row?.seen ?? 0)) item.state = 'seen';
-    else if (mailed.get(item.seq) === 'failed') Object.assign(item, UNDELIVERED);
+    else if (mailed.get(item.seq) === 'failed' && (missed || !seen)) Object.assign(item, UNDELIVERED);
+    else if (seen) item.state = 'seen';
     else if (item.seq <= (row?.delivered ?? 0)) item.state = 'delivered';
     else if (mailed.get(item.seq) === 'mailed') item.state = 'mailed';
     else if (item.seq > reached) item.state = 'undeliverable';
