@@ -80,6 +80,14 @@ test('an undo takes the focus from the field before the server is asked, and a m
   expect(document.activeElement).toBe(document.querySelector('main'));
 });
 
+test('an undo leaves the focus in a note, which goes to no customer', () => {
+  show(merged);
+  document.querySelector('.comp')!.classList.add('is-note');
+  field().focus();
+  show(apart);
+  expect(document.activeElement).toBe(field());
+});
+
 test('a field loses the focus when its text goes back after an earlier undo', () => {
   live.drafts.set('anna', 'reply', 'Hi Anna');
   live.drafts.merge('anna', 'ben');

@@ -7,10 +7,10 @@ import { focusPane } from '../ui/focus';
 import { answeredSource } from './draftParts';
 import { t } from './locales';
 
-/** Takes the focus from the composer, so that the rest of a sentence and Enter do not go to the other customer. */
-function leaveComposer(): void {
+/** Takes the focus from the reply, so that the rest of a sentence and Enter do not go to the other customer. */
+function leaveReply(): void {
   const field = document.activeElement;
-  if (field?.closest('.comp')) focusPane(field);
+  if (field?.closest('.comp:not(.is-note)')) focusPane(field);
 }
 
 const sourcesOf = (row: Row): string[] => (row.merged ?? []).map(({ conv }) => conv);
@@ -20,7 +20,7 @@ export function returnDrafts(live: Live, source: string, target: string): boolea
   const hadReply = live.drafts.currentReply(target) !== '';
   const texts = live.drafts.unmerge(source, target);
   const files = live.trays.unmerge(source, target, hadReply && live.drafts.get(target, 'reply') === '');
-  if ((texts || files) && live.store.state.current === target) leaveComposer();
+  if ((texts || files) && live.store.state.current === target) leaveReply();
   return texts || files;
 }
 
@@ -42,7 +42,7 @@ export function useMergedDrafts(row: Row): void {
   useLayoutEffect(() => {
     const undone = before.current.conv === conv && sourcesOf(before.current).some((s) => !sources.includes(s));
     before.current = row;
-    if (undone) leaveComposer();
+    if (undone) leaveReply();
   });
   useEffect(() => {
     if (sources === '') return undefined;
