@@ -433,3 +433,29 @@ func TestSetAsideEmailFollowsTheQueues(t *testing.T) {
 		}
 	})
 }
+
+// I18: the readers of a suspended e-mail are those of the queue for which it has arrived.
+func TestSetAsideEmailStaysWithItsQueue(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		configure := func(c *cfg.Command) { r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c) }
+		sales := &centre.Queue{Id: id.ID{1: 91}.Bytes(), Name: "Other sales", Pool: gatewaytest.Pool.Bytes()}
+		configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: sales}})
+		olga := &service.Caller{Role: service.Supervisor, ID: id.ID{1: 90}}
+		r.node.Put(&centre.Agent{
+			Id: olga.ID.Bytes(), Name: "Olga", Login: "olga", Role: centre.Role_SUPERVISOR, Access: "own_queues",
+			Queues: []*centre.Member{{Queue: sales.Id, Rank: 1}},
+		})
+		r.take(r.mail(ann, "help@shop.example", "Before", "Precedence: bulk"), "")
+		inbox := event.Clone(r.node.Config().Inbox(gatewaytest.Inbox))
+		inbox.Queue = sales.Id
+		configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
+		time.Sleep(time.Second)
+		r.take(r.mail("ben@example.org", "help@shop.example", "After", "Precedence: bulk"), "")
+
+		later := r.setAside("list", "list")[:1]
+		mails, _ := r.runAs(olga, "set_aside_mails", protocol.Page{})
+		if got := mails.(*protocol.SetAsideOK).Mails; !slices.Equal(got, later) {
+			t.Errorf("a supervisor of the new queue sees %+v, want %+v", got, later)
+		}
+	})
+}

@@ -278,6 +278,17 @@ func TestNothingIsSentThatWasRead(t *testing.T) {
 	}
 }
 
+func TestTheAnswerToAnEmailIsSentAlthoughAnOpenTabHasShownIt(t *testing.T) {
+	p := &post{}
+	a, conf := p.serve(t, time.Now().Add(time.Hour))
+	s, l := newSender(t, a, conf)
+	l.view.Marks = &conv.Marks{Of: map[string]*conv.Mark{"c": {Seen: 4}}}
+	r, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, After: 1, Upto: 4, AnswersEmail: true})
+	if err != nil || r.State != conv.MailState_MAIL_SENT || len(p.mails()) != 1 {
+		t.Errorf("%v %v, %d e-mails", r, err, len(p.mails()))
+	}
+}
+
 // What ends an e-mail, and what is tried again.
 func TestHowServersRefuse(t *testing.T) {
 	say := func(code int) error { return &smtp.SMTPError{Code: code, Message: "no"} }

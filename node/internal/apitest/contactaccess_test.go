@@ -351,3 +351,19 @@ func TestAPromotionDoesNotWidenEarlierMerges(t *testing.T) {
 		h.expect(protocol.NotFound, h.agent, "history", protocol.History{Conv: secret})
 	})
 }
+
+// I18: what a ticket gives access to does not follow the later role of whoever has created it.
+func TestAPromotionDoesNotWidenEarlierTickets(t *testing.T) {
+	withHRAt(t, 0, func(h *hrCentre) {
+		sofia := gatewaytest.People()[2]
+		sofia.Access = "own_queues"
+		sofia.Queues = append(sofia.Queues, &centre.Member{Queue: hrQueue.Bytes(), Rank: 1})
+		h.Node.Put(sofia)
+		secret := h.mail(hrInbox, eva, "Eva", nil)
+		h.pick(h.ticket(h.as(service.Supervisor), protocol.Ticket{Contact: h.contactOf(secret)}))
+		h.expect(protocol.NotFound, h.agent, "history", protocol.History{Conv: secret})
+
+		h.Node.Put(gatewaytest.People()[2])
+		h.expect(protocol.NotFound, h.agent, "history", protocol.History{Conv: secret})
+	})
+}

@@ -224,8 +224,11 @@ func TestAClusterOfVersion4ReportsWhatItCannotKeep(t *testing.T) {
 	nodetest.Bubble(t, func(t *testing.T) {
 		r, c := newRigWith(t, gatewaytest.Options{ClusterVersion: 4}), pastChat("mia", day)
 		c.Customer.Addresses, c.Customer.Ban, c.Muted, c.Events[3].Failed = whatsApp("4915550101"), &protocol.ArchivedBan{}, true, true
-		r.imports(history{c}, "conversations: 1 created", "addresses and ban are left out", "mutes and skills are left out", "failed replies are left out")
-		lacks(t, r.exported(), "4915550101", `"ban"`, `"muted"`, `"failed"`)
+		c.Events = append(c.Events,
+			protocol.ArchivedEvent{Type: "resolved", At: c.EndedAt, By: "system", Value: "agent", UndoMS: 9000})
+		r.imports(history{c}, "conversations: 1 created", "addresses and ban are left out", "mutes and skills are left out",
+			"failed replies are left out", "undoing resolutions are left out")
+		lacks(t, r.exported(), "4915550101", `"ban"`, `"muted"`, `"failed"`, `"undo_ms"`)
 		equal(t, r.mails("Shop", "mia@example.org", "By e-mail").Contact, r.rowWith("On its way.").Contact)
 	})
 }
