@@ -62,7 +62,7 @@ func cmdMail(ts *testscript.TestScript, _ bool, args []string) {
 		_, link, _ := strings.Cut(c.at.AdminURL, "#link=")
 		token, err := fixture.Redeem(c.ctx, c.base, link)
 		ts.Check(err)
-		ts.Check(client.REST(c.ctx, c.base, token, "put_mail", map[string]any{"inbox": inbox, "push": map[string]any{"secret": secret}}, nil))
+		ts.Check(client.REST(c.ctx, c.base, token, "put_mail", map[string]any{"inbox": inbox, "push": map[string]any{"secret": secret, "checked_by": "none"}}, nil))
 		ts.Setenv("ADMIN", token)
 		ts.Setenv("SHOP", inbox)
 		return

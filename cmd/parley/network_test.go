@@ -104,7 +104,7 @@ func TestCompanyNetwork(t *testing.T) {
 	account := func(port int) protocol.MailServer {
 		return protocol.MailServer{Host: "127.0.0.1", Port: int32(port), User: mailtest.User, Password: mailtest.Password}
 	}
-	accounts := protocol.PutMail{Inbox: inbox, SMTP: &protocol.SMTP{MailServer: account(mail.SMTP), From: mailtest.User}, IMAP: &protocol.IMAP{MailServer: account(mail.IMAP)}}
+	accounts := protocol.PutMail{Inbox: inbox, SMTP: &protocol.SMTP{MailServer: account(mail.SMTP), From: mailtest.User}, IMAP: &protocol.IMAP{MailServer: account(mail.IMAP), CheckedBy: "none"}}
 	call("put_mail", accounts, "")
 	call("test_mail", object{"inbox": inbox}, `"ok":true`)
 	accounts.IMAP = nil

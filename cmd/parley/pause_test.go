@@ -113,7 +113,7 @@ func TestRestoredCentreIsPaused(t *testing.T) {
 		return protocol.MailServer{Host: "127.0.0.1", Port: int32(port), User: mailtest.User, Password: mailtest.Password}
 	}
 	original.call("put_mail", protocol.PutMail{
-		Inbox: id.Format(id.Inbox, demo.ShopInbox), SMTP: &protocol.SMTP{MailServer: account(server.SMTP), From: mailtest.User}, IMAP: &protocol.IMAP{MailServer: account(server.IMAP)},
+		Inbox: id.Format(id.Inbox, demo.ShopInbox), SMTP: &protocol.SMTP{MailServer: account(server.SMTP), From: mailtest.User}, IMAP: &protocol.IMAP{MailServer: account(server.IMAP), CheckedBy: "none"},
 	})
 	browser, err := ecdh.P256().GenerateKey(rand.Reader)
 	do(t, err)

@@ -17,6 +17,7 @@ import (
 const (
 	deskAddress = "desk@nordlicht-outdoor.example"
 	deskSecret  = "signs the e-mails to the desk"
+	deskChecker = "mx.nordlicht-outdoor.example"
 )
 
 // mailThread is what somebody needs to answer an e-mail of the inbox Desk.
@@ -46,7 +47,7 @@ func connectDeskMail(t *testing.T, base, admin string) *deskMail {
 	restCaller(t, base)(admin, "put_mail", map[string]any{
 		"inbox": deskInbox,
 		"smtp":  map[string]any{"host": "127.0.0.1", "port": port, "security": "none", "from": deskAddress},
-		"push":  map[string]any{"secret": deskSecret},
+		"push":  map[string]any{"secret": deskSecret, "checked_by": deskChecker},
 	})
 	return m
 }
@@ -62,6 +63,7 @@ func (m *deskMail) deliver(thread mailThread, text string) {
 	m.t.Helper()
 	raw := fmt.Sprintf("From: %s\r\nTo: %s\r\nSubject: %s\r\nMessage-ID: <%s@nordlicht.example>\r\n",
 		thread.From, thread.To, thread.Subject, rand.Text())
+	raw = "Authentication-Results: " + deskChecker + "; dmarc=pass\r\n" + raw
 	if thread.Answers != "" {
 		raw += "In-Reply-To: <" + thread.Answers + ">\r\n"
 	}

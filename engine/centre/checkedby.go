@@ -27,13 +27,30 @@ var knownCheckers = map[string]string{
 
 // Checker returns checked_by, or else the name of the provider if its host is known. It is empty if there is neither.
 func (i *Imap) Checker() string {
-	host := strings.TrimSuffix(strings.ToLower(i.GetServer().GetHost()), ".")
-	return cmp.Or(i.GetCheckedBy(), knownCheckers[host])
+	return cmp.Or(i.GetCheckedBy(), KnownChecker(i.GetServer().GetHost()))
+}
+
+// KnownChecker returns the value of checked_by for the IMAP host of a provider, or "" for any other host.
+func KnownChecker(host string) string {
+	return knownCheckers[strings.TrimSuffix(strings.ToLower(host), ".")]
 }
 
 // LacksChecker reports whether the inbox receives e-mail in a way for which nobody has said who checks the senders.
 func (m *Mailbox) LacksChecker() bool {
 	return m.GetImap() != nil && m.Imap.Checker() == "" || m.GetPush() != nil && m.Push.CheckedBy == ""
+}
+
+// NewUncheckedPart returns the name of a part for which nobody has said who checks the senders, unless the stored
+// mailbox already receives in that way. Otherwise it returns "". stored may be nil.
+func (m *Mailbox) NewUncheckedPart(stored *Mailbox) string {
+	sameHost := strings.EqualFold(m.GetImap().GetServer().GetHost(), stored.GetImap().GetServer().GetHost())
+	switch {
+	case m.Imap != nil && m.Imap.Checker() == "" && !sameHost:
+		return "imap"
+	case m.Push != nil && m.Push.CheckedBy == "" && stored.GetPush() == nil:
+		return "push"
+	}
+	return ""
 }
 
 // DeclinesChecks reports whether a part of the mailbox has CheckedByNone. m may be nil.

@@ -161,13 +161,13 @@ type SMTP struct {
 type IMAP struct {
 	MailServer
 	Folder    string `json:"folder,omitempty" class:"plain" doc:"left out: INBOX"`
-	CheckedBy string `json:"checked_by,omitempty" class:"plain" doc:"name in the Authentication-Results of the server that checks senders, or none to accept all senders. Left out: as it is if host is the same, or else that of Microsoft 365 or Google for their hosts. Without it, only a failure of DMARC makes a sender unconfirmed"`
+	CheckedBy string `json:"checked_by,omitempty" class:"plain" doc:"name in the Authentication-Results of the server that checks senders, or none to accept all senders. Left out: as it is if host is the same, or else that of Microsoft 365 or Google for their hosts. Any other new host needs it"`
 }
 
 // MailPush lets a mail server deliver messages by HTTP.
 type MailPush struct {
 	Secret    string `json:"secret,omitempty" class:"plain" secret:"true" doc:"signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before"`
-	CheckedBy string `json:"checked_by,omitempty" class:"plain" doc:"as in imap; left out beside secret: as before"`
+	CheckedBy string `json:"checked_by,omitempty" class:"plain" doc:"as in imap; a new push needs it. Left out beside secret: as before"`
 }
 
 // AuthorizeMail begins the authorisation code flow of OAuth 2 with a client that the centre has registered at the provider.

@@ -21,12 +21,26 @@ func putMail(_ context.Context, x *service.Exec, b *protocol.PutMail) (service.P
 	if r.Err == nil {
 		r.Err = mayChangeMail(x, id.FromBytes(m.Id))
 	}
+	if r.Err == nil {
+		r.Err = requireChecker(x, m)
+	}
 	if key := m.GetSmtp().GetDkimKey(); key != "" {
 		if _, err := dkimkey.Read(key); err != nil {
 			r.Fail("smtp.dkim_key")
 		}
 	}
 	return service.Plan{Target: id.Ref{Kind: id.Org}, Body: &cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: m}, Expect: b.Expect}, OK: service.VersionOK}, r.Err
+}
+
+// requireChecker refuses a new way to receive e-mail until somebody has decided who checks its senders.
+func requireChecker(x *service.Exec, change *centre.Mailbox) *protocol.Error {
+	stored := x.Backend.Config().Mailboxes[id.FromBytes(change.Id)]
+	part := change.Over(stored).NewUncheckedPart(stored)
+	if part == "" || x.Backend.ClusterVersion() < centre.CheckedByNoneSince {
+		return nil
+	}
+	return service.Invalid(part+".checked_by").Say("The field %s.checked_by is missing. Give the name with which the "+
+		"header Authentication-Results of your mail server begins, or none to believe every sender.", part)
 }
 
 func (svc *Service) testMail(ctx context.Context, x *service.Exec, b *protocol.TestMail) (*protocol.TestMailOK, *protocol.Error) {

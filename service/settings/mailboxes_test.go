@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/demo"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
@@ -22,7 +23,7 @@ func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {
 			return Do[protocol.MailboxesOK](as, "mailboxes", protocol.Empty{}).Mailboxes
 		}
 		Do[protocol.VersionOK](admin, "put_mail", protocol.PutMail{Inbox: inbox,
-			IMAP: &protocol.IMAP{Host: "mail.example", User: "help", Password: "x"}})
+			IMAP: &protocol.IMAP{Host: "mail.example", User: "help", Password: "x", CheckedBy: "none"}})
 		if all := mailboxes(admin); len(all) != 1 || all[0].FailingSince != 0 {
 			t.Errorf("a mailbox that was never read: %+v", all)
 		}
@@ -57,22 +58,55 @@ func TestMailboxesAreShownToThoseWhoSeeTheirQueue(t *testing.T) {
 	})
 }
 
-func TestAMailboxIsUncheckedUntilSomebodyDecides(t *testing.T) {
+func imapAt(host, checkedBy string) *protocol.IMAP {
+	return &protocol.IMAP{Host: host, User: "help", Password: "x", CheckedBy: checkedBy}
+}
+
+func TestANewWayToReceiveNeedsADecisionAboutSenders(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
-		imap := func(host, checkedBy string) *protocol.IMAP {
-			return &protocol.IMAP{Host: host, User: "help", Password: "x", CheckedBy: checkedBy}
+		const secret = "sixteen characters"
+		for _, step := range []struct {
+			name    string
+			put     protocol.PutMail
+			refused string
+		}{
+			{"HTTP", protocol.PutMail{Push: &protocol.MailPush{Secret: secret}}, "push.checked_by"},
+			{"HTTP with a name", protocol.PutMail{Push: &protocol.MailPush{Secret: secret, CheckedBy: "mx.example"}}, ""},
+			{"a new secret", protocol.PutMail{Push: &protocol.MailPush{Secret: secret + "!"}}, ""},
+			{"an unknown host", protocol.PutMail{IMAP: imapAt("mail.example", "")}, "imap.checked_by"},
+			{"no checks", protocol.PutMail{IMAP: imapAt("mail.example", "none")}, ""},
+			{"a new password", protocol.PutMail{IMAP: imapAt("mail.example", "")}, ""},
+			{"another host", protocol.PutMail{IMAP: imapAt("other.example", "")}, "imap.checked_by"},
+			{"a provider's host", protocol.PutMail{IMAP: imapAt("imap.gmail.com", "")}, ""},
+		} {
+			step.put.Inbox = id.Format(id.Inbox, demo.OpenInbox)
+			answer := h.Agent(3).Call("put_mail", step.put)
+			field, _ := answer.Detail("field").(string)
+			if field != step.refused || (answer.Error == nil) != (step.refused == "") {
+				t.Errorf("%s: %s", step.name, answer)
+			}
 		}
+	})
+}
+
+func TestAStoredMailboxIsUncheckedUntilSomebodyDecides(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		server := &centre.MailServer{Host: "mail.example", Security: centre.MailTLS, User: "help", Password: "old"}
+		stored := &centre.Mailbox{
+			Id: demo.OpenInbox.Bytes(), Imap: &centre.Imap{Server: server},
+			Push: &centre.MailPush{Secret: "sixteen characters"},
+		}
+		store := &cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: stored}}
+		h.Node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, store)
 		for _, step := range []struct {
 			name string
 			put  protocol.PutMail
 			want bool
 		}{
-			{"only HTTP", protocol.PutMail{Push: &protocol.MailPush{Secret: "sixteen characters"}}, true},
-			{"HTTP with a name", protocol.PutMail{Push: &protocol.MailPush{CheckedBy: "mx.example"}}, false},
-			{"an unknown host", protocol.PutMail{IMAP: imap("mail.example", "")}, true},
-			{"no checks", protocol.PutMail{IMAP: imap("mail.example", "none")}, false},
-			{"a new password", protocol.PutMail{IMAP: imap("mail.example", "")}, false},
-			{"another host", protocol.PutMail{IMAP: imap("other.example", "")}, true},
+			{"a new password", protocol.PutMail{IMAP: imapAt("mail.example", "")}, true},
+			{"a new secret", protocol.PutMail{Push: &protocol.MailPush{Secret: "another long secret"}}, true},
+			{"a name for HTTP", protocol.PutMail{Push: &protocol.MailPush{CheckedBy: "mx.example"}}, true},
+			{"no checks for IMAP", protocol.PutMail{IMAP: imapAt("mail.example", "none")}, false},
 		} {
 			step.put.Inbox = id.Format(id.Inbox, demo.OpenInbox)
 			Do[protocol.VersionOK](h.Agent(3), "put_mail", step.put)

@@ -26,9 +26,9 @@ after(async () => {
 });
 
 /** Somebody of the centre in the console. */
-async function signedIn(name, options) {
-  const { link } = await centre.agents.Lindiwe.call('issue_link', { agent: centre.agents[name].id });
-  const one = await agent(browser, `${centre.url}/login#link=${link}`, options);
+async function signedIn(name, options, { agents, url } = centre) {
+  const { link } = await agents.Lindiwe.call('issue_link', { agent: agents[name].id });
+  const one = await agent(browser, `${url}/login#link=${link}`, options);
   people.push(one);
   return one;
 }
@@ -119,11 +119,12 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
 });
 
 test('ci: a mailbox whose senders nobody checks needs attention until its server is named', async () => {
-  const { Lindiwe } = centre.agents;
-  await Lindiwe.call('put_mail', { inbox, push: { secret: 'sixteen characters' } });
-  const boss = await signedIn('Lindiwe', { viewport: { width: 1360, height: 1100 } });
+  const older = await centres.open(0, 7); // a later cluster version accepts no such mailbox
+  const advice = await older.put('inbox', 'Nordlicht advice', {});
+  await older.agents.Lindiwe.call('put_mail', { inbox: advice.id, push: { secret: 'sixteen characters' } });
+  const boss = await signedIn('Lindiwe', { viewport: { width: 1360, height: 1100 } }, older);
   const { page } = boss;
-  await page.goto(`${centre.url}/wall`);
+  await page.goto(`${older.url}/wall`);
   await page.getByText(/^No server is set to check the senders/).waitFor();
   await shot(boss, 'unchecked-wall');
   await page.getByRole('link', { name: /^E-mail settings/ }).click();
@@ -134,7 +135,6 @@ test('ci: a mailbox whose senders nobody checks needs attention until its server
   await shot(boss, 'unchecked');
   await push.getByRole('button', { name: 'Save account' }).click();
   await page.getByText('No delivery problems.').waitFor();
-  await Lindiwe.call('put_mail', { inbox, push: {} });
 });
 
 test('ci: a conversation is sent by its agent and by its customer, without notes', async () => {

@@ -48,7 +48,7 @@ const giveAccount = ({ centre, ids }, password = 'right') => {
   return centre.agents.Lindiwe.call('put_mail', {
     inbox: ids.shop,
     smtp: { ...server, from: 'help@shop.example' },
-    imap: { ...server, port: centre.mail.imap },
+    imap: { ...server, port: centre.mail.imap, checked_by: 'none' },
   });
 };
 

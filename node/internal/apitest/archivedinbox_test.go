@@ -38,7 +38,7 @@ func TestArchivedInbox(t *testing.T) {
 				"proactive": "Can we help?",
 			})
 		}
-		receiveMail := object{"inbox": key, "push": object{"secret": strings.Repeat("s", 32)}}
+		receiveMail := object{"inbox": key, "push": object{"secret": strings.Repeat("s", 32), "checked_by": "none"}}
 
 		putQueue("", false)
 		putInbox("", false)

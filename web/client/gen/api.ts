@@ -10338,7 +10338,7 @@ export interface components {
             zone?: string;
         };
         IMAP: {
-            /** @description name in the Authentication-Results of the server that checks senders, or none to accept all senders. Left out: as it is if host is the same, or else that of Microsoft 365 or Google for their hosts. Without it, only a failure of DMARC makes a sender unconfirmed */
+            /** @description name in the Authentication-Results of the server that checks senders, or none to accept all senders. Left out: as it is if host is the same, or else that of Microsoft 365 or Google for their hosts. Any other new host needs it */
             checked_by?: string;
             /** @description left out: INBOX */
             folder?: string;
@@ -11443,7 +11443,7 @@ export interface components {
             to?: string[];
         };
         MailPush: {
-            /** @description as in imap; left out beside secret: as before */
+            /** @description as in imap; a new push needs it. Left out beside secret: as before */
             checked_by?: string;
             /** @description signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before */
             secret?: string;

@@ -19,8 +19,8 @@ export async function startPagetest() {
     return answer.json();
   };
   return {
-    async open(behind = 0) {
-      const centre = new Centre(await post('/centres', { ms: behind }), post);
+    async open(behind = 0, clusterVersion = 0) {
+      const centre = new Centre(await post('/centres', { ms: behind, version: clusterVersion }), post);
       await centre.signIn();
       return centre;
     },

@@ -42,7 +42,7 @@ export async function sideScene(browser, centres) {
     await Lindiwe.call('put_mail', {
       inbox,
       smtp: { ...server, port: centre.mail.smtp, from: server.user },
-      imap: { ...server, port: centre.mail.imap },
+      imap: { ...server, port: centre.mail.imap, checked_by: 'none' },
     });
   }
 

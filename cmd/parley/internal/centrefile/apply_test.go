@@ -42,7 +42,8 @@ func changed(t *testing.T) string {
 		"  - name: Invoices\n    pool", "  - name: Billing\n  - name: Invoices\n    renamed_from: Billing\n    pool",
 		// The only administrator gives up the role.
 		"role: agent", "role: administrator", "login: adam\n    role: administrator", "login: adam\n    role: agent",
-		"  - name: \"007\"\n", "", "    push:\n      secret: ${SHOP_PUSH_SECRET}\n", "", "    limit: 0\n", "",
+		"  - name: \"007\"\n", "", "    push:\n      secret: ${SHOP_PUSH_SECRET}\n      checked_by: mx.shop.example\n", "",
+		"    limit: 0\n", "",
 		"rules:\n", "rules:\n  - {name: First, on: rated, actions: [{do: note, value: Rated}]}\n")
 }
 
@@ -94,7 +95,7 @@ func TestThePlanShowsEachChange(t *testing.T) {
     role: agent -> administrator
     limit: 0 -> (not set)
 ~ mail account "Shop"
-    push: {secret: (secret)} -> (not set)
+    push: {secret: (secret), checked_by: mx.shop.example} -> (not set)
 + rule "First"
     on: rated
     actions: [{do: note, value: Rated}]
@@ -185,7 +186,7 @@ func TestSecrets(t *testing.T) {
 		}
 		equal(t, password(), "new")
 		_, err := r.tryPlan(r.api, edit(t, example(t), "smtp.shop.example", "smtp.other.example", "model.test", "other.test"))
-		equal(t, fmt.Sprint(err), "c.yaml:95: the environment variable SHOP_SMTP_PASSWORD is not set\nc.yaml:109: the environment variable ROBIN_MODEL_KEY is not set")
+		equal(t, fmt.Sprint(err), "c.yaml:95: the environment variable SHOP_SMTP_PASSWORD is not set\nc.yaml:110: the environment variable ROBIN_MODEL_KEY is not set")
 
 		const none = "mail_accounts: []\n\nidentity_keys: []\n"
 		r.prune = true
@@ -194,7 +195,8 @@ func TestSecrets(t *testing.T) {
 		}
 
 		r.env["SHOP_SMTP_PASSWORD"] = "new"
-		r.apply("mail_accounts: [{inbox: Shop, imap: {host: imap.shop.example, user: help, password: '${SHOP_SMTP_PASSWORD}'}}]")
+		r.apply("mail_accounts: [{inbox: Shop, imap: {host: imap.shop.example, user: help, " +
+			"password: '${SHOP_SMTP_PASSWORD}', checked_by: none}}]")
 		r.useKey("supervisor")
 		if _, err := centrefile.Export(t.Context(), r.api); err == nil {
 			t.Error("a supervisor's key exports a part of the configuration")

@@ -254,6 +254,9 @@ func (m *matcher) read(e *entry) {
 	if m.wholeValues && e.kind.id == id.Inbox && e.values["origins"] != nil {
 		m.dropUnusableSites(e)
 	}
+	if m.wholeValues && e.kind.put == "put_mail" {
+		m.fillCheckedBy(e)
+	}
 	if e.old != nil && e.values["pool"] == nil && e.old.values["pool"] != nil { // a queue stays in its pool
 		e.values["pool"] = e.old.values["pool"]
 	}
@@ -269,6 +272,24 @@ func keepCheckedBy(account, old values) {
 		sameServer := len(part) > 0 && strings.EqualFold(host, storedHost)
 		if sameServer && part["checked_by"] == nil && stored["checked_by"] != nil {
 			part["checked_by"] = stored["checked_by"]
+		}
+	}
+}
+
+// noChecker is the name of no mail server (RFC 6761), so a mailbox that has it as checked_by confirms no sender.
+const noChecker = "checker.invalid"
+
+// fillCheckedBy completes a mail account of an export for which nobody has decided who checks the senders. Earlier
+// releases have stored such accounts, and put_mail refuses them. The account then receives all e-mail, and believes
+// no sender.
+func (m *matcher) fillCheckedBy(e *entry) {
+	for _, name := range []string{"imap", "push"} {
+		part, _ := e.values[name].(values)
+		host, _ := part["host"].(string)
+		if len(part) > 0 && part["checked_by"] == nil && centre.KnownChecker(host) == "" {
+			part["checked_by"] = noChecker
+			m.notes = append(m.notes, fmt.Sprintf("The mail account %q confirms no sender until you replace %s by the "+
+				"server that checks senders.", e.label, noChecker))
 		}
 	}
 }

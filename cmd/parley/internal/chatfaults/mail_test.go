@@ -125,6 +125,7 @@ func (m *correspondence) prepare() {
 		inbox := "inb_" + strings.Repeat(strconv.Itoa(i+1), 32)
 		server := map[string]any{"host": "127.0.0.1", "port": m.smtp, "security": "none", "from": box + "@" + shopDomain}
 		mailbox := map[string]any{"host": "127.0.0.1", "port": m.imap, "security": "none", "user": box, "password": mailPassword}
+		mailbox["checked_by"] = "none"
 		put("put_inbox", map[string]any{"id": inbox, "name": box, "queue": m.queue, "style": "messaging", "anonymous": true})
 		put("put_mail", map[string]any{"inbox": inbox, "smtp": server, "imap": mailbox})
 	}

@@ -68,7 +68,7 @@ func refuseMail(i *incident) {
 func breakMailbox(i *incident) {
 	i.start(i.add())
 	i.open()
-	imap := protocol.IMAP{MailServer: i.startMailServer("* BYE Service not available")}
+	imap := protocol.IMAP{MailServer: i.startMailServer("* BYE Service not available"), CheckedBy: "none"}
 	imap.Security, imap.User, imap.Password = "starttls", "help", "secret"
 	i.cause(func() { i.configure("put_mail", protocol.PutMail{Inbox: i.inbox, IMAP: &imap}) })
 }

@@ -47,7 +47,7 @@ func (c *centre) now() time.Time {
 }
 
 // start makes a centre whose clock is behind the real one.
-func start(ctx context.Context, behind time.Duration) (*centre, error) {
+func start(ctx context.Context, behind time.Duration, clusterVersion int) (*centre, error) {
 	c := &centre{pages: map[any]page{}}
 	c.behind.Store(behind.Milliseconds())
 	var err error
@@ -64,8 +64,9 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 	conf.Outgoing.Allow = "127.0.0.1"
 	c.node, err = node.Start(ctx, node.Options{
 		Config: conf, Clients: newLagging(l, c), Version: "test", Now: c.now, Rand: rand.Reader, FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
-		Journal: func(o *journal.Options) { o.MemTableBytes, o.CacheBytes = 1<<20, 1<<20 },
-		Mail:    func(o *send.Options) { o.TLS, o.Resolver, o.Providers = c.mail.TLS, c.mail, c.mail.Providers() },
+		NewestVersion: clusterVersion,
+		Journal:       func(o *journal.Options) { o.MemTableBytes, o.CacheBytes = 1<<20, 1<<20 },
+		Mail:          func(o *send.Options) { o.TLS, o.Resolver, o.Providers = c.mail.TLS, c.mail, c.mail.Providers() },
 		App: func(o *app.Options) {
 			o.Limits.Messages, o.Limits.Burst, o.Limits.Commands = 1000, 1000, 1000 // tests write many messages at once
 			o.Push = app.Push{}                                                     // no push service is called

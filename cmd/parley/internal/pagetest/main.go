@@ -71,6 +71,7 @@ type request struct {
 	Hello   map[string]any `json:"hello"`   // of the person whose page is opened or closed
 	MS      int64          `json:"ms"`      // how far the clock goes forward, or behind the real one it starts
 	Message string         `json:"message"` // an e-mail for the mailbox
+	Version int            `json:"version"` // the cluster version of a new centre; 0 = the newest
 }
 
 func (h *centres) open(w http.ResponseWriter, r *http.Request) {
@@ -79,7 +80,7 @@ func (h *centres) open(w http.ResponseWriter, r *http.Request) {
 		answer(w, nil, err)
 		return
 	}
-	c, err := start(r.Context(), time.Duration(body.MS)*time.Millisecond)
+	c, err := start(r.Context(), time.Duration(body.MS)*time.Millisecond, body.Version)
 	if err != nil {
 		answer(w, nil, err)
 		return

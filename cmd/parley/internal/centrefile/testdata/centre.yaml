@@ -96,6 +96,7 @@ mail_accounts:
       from: help@shop.example
     push:
       secret: ${SHOP_PUSH_SECRET}
+      checked_by: mx.shop.example
 
 identity_keys:
   - inbox: Shop
