@@ -81,12 +81,27 @@ func TestSettingsGiveNoAccessToAnotherQueue(t *testing.T) {
 				}
 			}
 			k.do(customer, say("One more thing"))
-			k.waitsIn(t, sales)
-			if !k.hasAccess(seller) {
-				t.Error("sales has no access after the conversation has moved there")
+			if what == "the topic is renamed" {
+				k.waitsIn(t, support)
+			} else {
+				k.waitsIn(t, sales)
+			}
+			if moved := id.FromBytes(k.s.View().Queue) == sales; k.hasAccess(seller) != moved {
+				t.Errorf("access does not follow the queue %q", k.s.View().Queue)
 			}
 		})
 	}
+}
+
+func TestARenamedTopicMovesNoConversationUntilItsQueueIsArchived(t *testing.T) {
+	k := withSales(t, centre.Style_LIVE_RETURN)
+	k.cfg.Agents[ana].Queues, k.cfg.Agents[bo].Queues, k.cfg.Agents[sue].Queues = nil, nil, nil
+	k.cfg.Inboxes[inbox].Topics[0].Name = "Bills"
+	k.do(fromAgent, reroute)
+	k.waitsIn(t, support)
+	k.cfg.Inboxes[inbox].Topics, k.cfg.Queues[support].Archived = nil, true
+	k.do(fromAgent, reroute)
+	k.waitsIn(t, sales)
 }
 
 // I18: a person gains a conversation only through a change of their own role, memberships or teams, or through an

@@ -16,12 +16,24 @@ import (
 // The home depends on the present configuration, so it decides where a conversation goes and never who has access to it.
 func (d *draft) home() id.ID {
 	config := d.env.Config
-	own, entry := d.queue, config.Entry(d.inbox, d.topic)
+	own, entry := d.queue, d.entry()
 	_, stays := config.Serves(d.lastAgent, own)
 	if d.ended() && !stays && !d.queueByRule && d.reason != conv.CloseReason_MERGED {
 		own, entry = entry, own
 	}
 	return cmp.Or(config.Serving(own), config.Serving(entry), d.queue)
+}
+
+// entry returns the queue of the conversation's topic, or that of its inbox if it has no topic. After the topic is
+// renamed or removed, the conversation's own queue stands for it, so that a new name moves nothing to other readers.
+func (d *draft) entry() id.ID {
+	config := d.env.Config
+	lostTopic := d.topic != "" && config.Topic(config.Inbox(d.inbox), d.topic) == nil
+	own := config.Queue(d.queue)
+	if lostTopic && own != nil && !own.Archived {
+		return d.queue
+	}
+	return config.Entry(d.inbox, d.topic)
 }
 
 // queueOf returns the queue in which an agent serves the conversation: its own or its home. For an agent who is a member of
