@@ -63,6 +63,7 @@ func (d *draft) importHistory(c *conv.Import) (entity.Outcome, error) {
 		d.importContact(c.Started)
 		d.importProperties(c.End)
 		d.importStatus(c.End)
+		d.importFailure(c.Events)
 	}
 	switch n := len(d.out.Events); {
 	case n > maxImportEvents:
@@ -185,6 +186,25 @@ func (d *draft) importStatus(end *conv.ImportEnd) {
 	}
 	if end.Rated != nil && end.Rated.Score != d.score {
 		d.emitPast(0, 0, event.Customer(d.contact), &conv.Event{Body: &conv.Event_Rated{Rated: end.Rated}})
+	}
+}
+
+// importFailure leaves the customer of an open conversation unanswered if its last message is a reply that has not
+// arrived.
+func (d *draft) importFailure(events []*conv.PastEvent) {
+	if d.ended() || d.replyFailed || d.env.ClusterVersion < replyFailedSince {
+		return
+	}
+	for _, e := range slices.Backward(events) {
+		p := e.Event.GetPosted()
+		if p == nil || p.Note || (event.Author{Kind: e.By.GetKind()}).IsAutomatic() {
+			continue
+		}
+		if p.Failed {
+			failure := &conv.Event_ReplyFailed{ReplyFailed: &conv.ReplyFailed{UnansweredSince: e.At}}
+			d.emitPast(0, 0, event.System, &conv.Event{Body: failure})
+		}
+		return
 	}
 }
 

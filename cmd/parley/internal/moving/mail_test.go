@@ -62,5 +62,8 @@ func TestARefusedReplyStaysFailedAfterTheMove(t *testing.T) {
 			}
 		}
 		equal(t, fmt.Sprint(failed), "[This one is refused.]")
+		if ask[protocol.RowOK](b, "view", object{"conv": ticket.Conv}).Row.UnansweredSince == 0 {
+			t.Error("the customer counts as answered")
+		}
 	})
 }
