@@ -122,8 +122,8 @@ func (r *redaction) answers(
 		return false, ignoreUnknown(err)
 	}
 	err = r.eraser.eachEvent(r.ctx, ref, func(e *event.Event) {
-		later := e.At.UnixMilli() >= erased.view.StartedAt
-		found = found || later && isEmail(e) && quotes(view.(*conv.View), postedIn(e))
+		unknown := erased.mayBeQuotedBy(e) && !erased.answersForward(other, e)
+		found = found || unknown && quotes(view.(*conv.View), postedIn(e))
 	})
 	return found, err
 }
@@ -137,7 +137,8 @@ func (r *redaction) answersByAddress(erased *erasedText) (found []id.ID, _ error
 		}
 		quotes := func(other *conv.View, email *conv.Posted) bool {
 			own := other.Email == address || bytes.Equal(other.Contact, erased.view.Contact)
-			return !own && quotation.Quotes(email, address)
+			same := func(subject string) bool { return quotation.IsSameSubject(other.Subject, subject) }
+			return !own && slices.ContainsFunc(erased.subjects, same) && quotation.QuotesAddress(email, address)
 		}
 		for _, subject := range distinct(erased.subjects) {
 			hits, err := r.search(listing.MaxLimit, erased.view.StartedAt, address, subject)
@@ -193,7 +194,7 @@ func (r *redaction) quotingConversations(message *event.Event, erased *erasedTex
 		quotes, written := false, false
 		err := r.eraser.eachEvent(r.ctx, id.Ref{Kind: id.Conversation, ID: other}, func(e *event.Event) {
 			switch p := postedIn(e); {
-			case p == nil || !quotation.Repeats(p, text):
+			case p == nil || !quotation.Repeats(p, text) || erased.answersForward(other, e):
 			case isEmail(e) && !e.At.Before(message.At) && quotation.Quotes(p, text):
 				quotes = true
 			case !p.Note || p.Side != nil: // nobody can have quoted a note

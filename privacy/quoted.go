@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"parley/engine/channel"
 	"parley/engine/conversation"
@@ -27,6 +28,9 @@ type erasedText struct {
 	addresses []string // of everybody who has written or got one of its e-mails
 	quotedIn  []id.ID  // the conversations that have got an answer to one of its e-mails
 	targets   []id.ID  // of its merges, and of those of the conversations that quote it
+
+	// forwards has the conversations whose side conversations may quote it because of a merge, and since when.
+	forwards map[id.ID]time.Time
 }
 
 // eraseQuotations masks the quotations of the erased conversation. It compares them with the log, so
@@ -47,6 +51,9 @@ func (r *redaction) maskAllQuotations() error {
 	if err != nil {
 		return err
 	}
+	if err := r.maskAnswersToForwards(erased); err != nil {
+		return err
+	}
 	unrecorded, err := r.unrecordedAnswers(erased)
 	if err != nil {
 		return err
@@ -60,7 +67,7 @@ func (r *redaction) maskAllQuotations() error {
 			continue
 		}
 		visited[next[0]] = true
-		targets, err := r.maskQuotationsIn(id.Ref{Kind: id.Conversation, ID: next[0]}, erased)
+		targets, err := r.maskQuotationsIn(id.Ref{Kind: id.Conversation, ID: next[0]}, erased, erased.mayBeQuotedBy)
 		if ignoreUnknown(err) != nil {
 			return err
 		}
@@ -97,7 +104,7 @@ func (r *redaction) readErased() (*erasedText, error) {
 	erased.addresses = slices.DeleteFunc(slices.Compact(erased.addresses), func(a string) bool {
 		return a == "" || config.OwnsAddress(a)
 	})
-	if len(erased.addresses)+len(erased.quotedIn) == 0 {
+	if len(erased.addresses)+len(erased.quotedIn)+len(erased.targets) == 0 {
 		return erased, nil
 	}
 	view, err := r.eraser.node.View(r.ctx, r.source)
@@ -142,9 +149,18 @@ func (t *erasedText) hasSubjectOf(v *conv.View) bool {
 	return slices.ContainsFunc(t.subjects, func(s string) bool { return quotation.RepeatsSubject(v.Subject, s) })
 }
 
-// maskQuotationsIn masks the quotations in the e-mails of one conversation, which also removes their
-// originals. It returns the targets of that conversation's merges, which may have copies of the e-mails.
-func (r *redaction) maskQuotationsIn(other id.Ref, erased *erasedText) (targets []id.ID, _ error) {
+// mayBeQuotedBy reports whether an event is an e-mail that has come since the conversation began. What an
+// earlier e-mail has in common with the conversation is its sender's own text.
+func (t *erasedText) mayBeQuotedBy(e *event.Event) bool {
+	return isEmail(e) && e.At.UnixMilli() >= t.view.StartedAt
+}
+
+// maskQuotationsIn masks the quotations in those e-mails of one conversation for which mayQuote is true,
+// which also removes their originals. It returns the targets of that conversation's merges, which may have
+// copies of the e-mails.
+func (r *redaction) maskQuotationsIn(
+	other id.Ref, erased *erasedText, mayQuote func(*event.Event) bool,
+) (targets []id.ID, _ error) {
 	x := r.eraser
 	view, err := x.node.View(r.ctx, other)
 	// The erasure of the other conversation may be waiting for this one.
@@ -162,7 +178,7 @@ func (r *redaction) maskQuotationsIn(other id.Ref, erased *erasedText) (targets 
 	var redactions []*conv.Redaction
 	err = x.eachEvent(r.ctx, other, func(e *event.Event) {
 		targets = appendTarget(targets, e)
-		if !isEmail(e) {
+		if !mayQuote(e) {
 			return
 		}
 		ranges := source.Find(postedIn(e))

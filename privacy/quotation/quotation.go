@@ -6,12 +6,14 @@
 package quotation
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"parley/engine/msg/conv"
+	"parley/internal/quotedheader"
 )
 
 const (
@@ -145,6 +147,23 @@ func Quotes(p *conv.Posted, text string) bool {
 	return hasRun(slices.Concat(quotedWords(p.Text, false), quotedWords(p.Quoted, true)), wordsOf(text))
 }
 
+// mailbox is an address as mail programs write it behind a name.
+var mailbox = regexp.MustCompile(`<\s*[^\s<>:]+@[^<>]+>`)
+
+// QuotesAddress is Quotes for an e-mail address. It leaves out the signature above the collapsed messages,
+// in which colleagues name the same address.
+func QuotesAddress(p *conv.Posted, address string) bool {
+	lines := strings.Split(p.Quoted, "\n")
+	first := unmarkedHeaders(lines)
+	at := slices.IndexFunc(lines[:first], func(l string) bool {
+		return isMarked(l) || isAttribution(l) || mailbox.MatchString(l)
+	})
+	if at >= 0 {
+		first = at
+	}
+	return Quotes(&conv.Posted{Text: p.Text, Quoted: strings.Join(lines[first:], "\n")}, address)
+}
+
 // quotedWords leaves out the sender's own lines. collapsed is as in linesOf.
 func quotedWords(text string, collapsed bool) []word {
 	lines := linesOf(text, collapsed)
@@ -165,6 +184,17 @@ func RepeatsSubject(subject, other string) bool {
 	return len(words) > 0 && len(all) >= len(words) && slices.Equal(all[len(all)-len(words):], words)
 }
 
+// IsSameSubject is RepeatsSubject for prefixes that end with a sign. "Re: Invoice" is the same subject as
+// "Invoice", and "Wrong invoice" is another one.
+func IsSameSubject(subject, other string) bool {
+	if !RepeatsSubject(subject, other) {
+		return false
+	}
+	all := wordsOf(subject)
+	n := len(all) - len(wordsOf(other))
+	return n == 0 || strings.TrimSpace(string([]rune(subject)[all[n-1].end:all[n].start])) != ""
+}
+
 func hasPrefix(all, words []string) bool {
 	return len(all) >= len(words) && slices.Equal(all[:len(words)], words)
 }
@@ -179,22 +209,36 @@ const (
 )
 
 // linesOf classifies the lines of a text. collapsed says that the text is Posted.Quoted. If that has lines
-// with the mark ">", its other lines are more likely the signature.
+// with the mark ">", its other lines are more likely the signature. Everything from the headers of a
+// forwarded or an earlier message on is quoted, unless these headers have the mark themselves.
 func linesOf(text string, collapsed bool) []line {
 	all := strings.Split(text, "\n")
-	marked := func(s string) bool { return strings.HasPrefix(strings.TrimSpace(s), ">") }
-	hasMarks := slices.ContainsFunc(all, marked)
+	hasMarks, headers := slices.ContainsFunc(all, isMarked), unmarkedHeaders(all)
 	lines := make([]line, len(all))
 	for i, s := range all {
-		attribution := strings.Contains(s, "@") && strings.HasSuffix(strings.TrimSpace(s), ":")
 		switch {
-		case marked(s), collapsed && !hasMarks:
+		case isMarked(s), collapsed && !hasMarks, i >= headers:
 			lines[i] = quoted
-		case collapsed, attribution && hasMarks:
+		case collapsed, isAttribution(s) && hasMarks:
 			lines[i] = maybeQuoted
 		}
 	}
 	return lines
+}
+
+func isMarked(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), ">") }
+
+func isAttribution(line string) bool {
+	return strings.Contains(line, "@") && strings.HasSuffix(strings.TrimSpace(line), ":")
+}
+
+// unmarkedHeaders returns where the headers of another message begin without the mark ">", or len(lines).
+func unmarkedHeaders(lines []string) int {
+	at := quotedheader.Index(lines)
+	if at < 0 {
+		return len(lines)
+	}
+	return at
 }
 
 func allQuoted(words []word, lines []line) bool {

@@ -37,6 +37,22 @@ func TestOnlyWhatIsQuotedIsFound(t *testing.T) {
 			"On Monday, #> wrote:\n> #\nNo such house."},
 		{"pasted", inText, "You said: we send the boots to Möwenweg 12 in Kiel on Monday. Why?", "You said: #. Why?"},
 		{"without spaces", collapsed, "> 请把靴子寄到\n> 海鸥路十二号\n好的", "> #\n好的"},
+		{"forwarded by Gmail", inText,
+			"For Ann Berg.\n\n---------- Forwarded message ---------\nFrom: Ann Berg <ann@example.org>\n" +
+				"Date: Sun\nSubject: Delivery\nTo: <help@shop.example>\n\nHello Ann,\n> Why?",
+			"For Ann Berg.\n\n---------- Forwarded message ---------\nFrom: #>\n" +
+				"Date: Sun\nSubject: #\nTo: <help@shop.example>\n\n#,\n> Why?"},
+		{"forwarded by Thunderbird", inText,
+			"-------- Forwarded Message --------\nSubject: \tDelivery\nDate: \tSun\nFrom: \tAnn Berg <ann@example.org>",
+			"-------- Forwarded Message --------\nSubject: \t#\nDate: \tSun\nFrom: \t#>"},
+		{"forwarded by Apple Mail", inText,
+			"Begin forwarded message:\n\n> From: Ann Berg <ann@example.org>\n" +
+				"> Subject: Delivery\n> Date: Sun\n\nBest regards",
+			"Begin forwarded message:\n\n> From: #>\n> Subject: #\n> Date: Sun\n\nBest regards"},
+		{"forwarded by Outlook, in German", inText,
+			"Für Ann Berg:\n**Von:** Ann Berg\n**Gesendet:** Sonntag\n**Betreff:** Delivery",
+			"Für Ann Berg:\n**Von:** #\n**Gesendet:** Sonntag\n**Betreff:** #"},
+		{"a trip", inText, "From: Kiel\nTo: Ann Berg\nDate: Monday", "From: Kiel\nTo: Ann Berg\nDate: Monday"},
 		{"own words about the same", inText,
 			"We drive to Möwenweg 12 in Kiel for Ann Berg.\nBest regards",
 			"We drive to Möwenweg 12 in Kiel for Ann Berg.\nBest regards"},

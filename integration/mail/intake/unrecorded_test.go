@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -60,6 +61,7 @@ func TestAnErasureFindsAnswersByTheirText(t *testing.T) {
 			{"a canned response with the name", inCopy, "Re: Boots", "Thank you, Annika!", "Annika", false},
 			{"a canned response that others have got", colleague, "Re: Boots", canned, "another pair", true},
 			{"a short canned response", inCopy, "Re: Boots", "Good bye!", "Good bye", true},
+			{"a subject with the same end", colleague, "Wet boots", "Ask " + ann, "Wet boots", true},
 			{"a namesake", colleague, "Re: Boots", "Thank you, Annika!", "Annika", true},
 			{"the customer's other ticket", ann, "Boots", "Mail to " + ann, "Mail to " + ann, true},
 		}
@@ -75,6 +77,104 @@ func TestAnErasureFindsAnswersByTheirText(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestAnErasureKeepsASignatureAndAnEarlierEmail(t *testing.T) {
+	const common = "I would like to return these boots and get my money back."
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		r.take(r.mail(inCopy, helpdesk, common+" Mine leak."), "")
+		earlier := r.count(inCopy, 1)[0]
+		time.Sleep(time.Second)
+		r.take(r.mail(ann, helpdesk, longMessage+"\n"+common), "")
+		erased := r.count(ann, 1)[0]
+		to := text.Derive(r.node.Derive).ReplyAddress(helpdesk, id.FromBytes(earlier.Id))
+		r.take(r.mail(inCopy, to, "See below.\n\n> "+longMessage+"\n> "+common+"\n"), "")
+		r.take(r.mail(colleague, helpdesk, "Mine are fine.\n\n-- \nTom\nOffice: "+ann+"\n"), "")
+		signed := r.count(colleague, 1)[0]
+		time.Sleep(time.Minute)
+
+		must[any](r, "erase", protocol.Erase{Conv: convID(erased)})
+		time.Sleep(time.Minute)
+		if r.found("Zaunkoenigweg") > 0 || r.messages(earlier)[0].Text != common+" Mine leak." {
+			t.Errorf("the earlier ticket has %v", r.messages(earlier))
+		}
+		if r.reread(signed).Subject != "Boots" || r.original(convID(signed), 2) == nil {
+			t.Errorf("the ticket with the signature has changed: %v", r.messages(signed))
+		}
+	})
+}
+
+func TestAnErasureMasksTheHeadersOfAForward(t *testing.T) {
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		r.take(r.mail("Ann Quellberg <"+ann+">", helpdesk, "My bunions!"), "")
+		erased := r.count(ann, 1)[0]
+		raw := r.mail(colleague, helpdesk, "Our driver is ill.\n\n---------- Forwarded message ---------\n"+
+			"From: Ann Quellberg <"+ann+">\nDate: Sun\nSubject: Boots\nTo: <"+helpdesk+">\n\nMy bunions!\n")
+		r.take(bytes.Replace(raw, []byte("Boots"), []byte("Fwd: Boots"), 1), "")
+		ticket := id.Ref{Kind: id.Conversation, ID: id.FromBytes(r.count(colleague, 1)[0].Id)}
+		time.Sleep(time.Minute)
+
+		must[any](r, "erase", protocol.Erase{Conv: convID(erased)})
+		time.Sleep(time.Minute)
+		for _, word := range []string{"Quellberg", ann, "Boots", "bunions", "driver"} {
+			if r.node.Keeps(ticket, word) != (word == "driver") {
+				t.Errorf("%q: %v", word, r.messages(r.node.Conversation(ticket.ID)))
+			}
+		}
+	})
+}
+
+func TestAnErasureMasksTheAnswerToAForwardFromTheTargetOfAMerge(t *testing.T) {
+	const bo, common = "bo@example.org", "I want my money back"
+	for _, tt := range []struct {
+		name, message string
+		closed        bool
+	}{
+		{"a short message", common + ": bunions.", false},
+		{"a long message", common + ". " + longMessage, false},
+		{"after the target has ended", common + ": bunions.", true},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+				r.changeInbox(func(i *centre.Inbox) { i.CloseMessagingMs = 1000 })
+				r.take(r.mail(ann, helpdesk, tt.message), "")
+				r.take(r.mail(bo, helpdesk, common+" for the tent."), "")
+				source, target := r.count(ann, 1)[0], r.count(bo, 1)[0]
+				lead, derive := event.Agent(gatewaytest.Sofia), text.Derive(r.node.Derive)
+				merge := &conv.Command{Body: &conv.Command_Merge{Merge: &conv.Merge{Into: target.Id}}}
+				r.node.Converse(lead, id.FromBytes(source.Id), merge)
+				time.Sleep(time.Second)
+				ok := must[*protocol.ForwardOK](r, "forward", protocol.Forward{
+					Conv: convID(target), To: []string{carrier}, Subject: "Parcel", Text: "Where is it?",
+					MergedMessages: []protocol.MessageLink{{Conv: convID(source), Seq: r.seqs(source)[0]}},
+				})
+				unmerge := &conv.Command{Body: &conv.Command_Unmerge{Unmerge: &conv.Unmerge{}}}
+				r.node.Converse(lead, id.FromBytes(source.Id), unmerge)
+				side := text.SideRef{Conv: id.FromBytes(target.Id), Side: ok.Side, Seq: ok.Seq}
+				own := "Any news?\n\n> " + common + " for the tent.\n"
+				r.take(r.mail(bo, derive.ReplyAddress(helpdesk, side.Conv), own), "")
+				if tt.closed {
+					resolve := &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{}}}
+					r.node.Converse(lead, side.Conv, resolve)
+					time.Sleep(time.Minute)
+				}
+				r.take(r.mail(carrier, derive.SideAddress(helpdesk, side), "Our driver is ill.\n\n> "+tt.message), "")
+				time.Sleep(time.Minute)
+				if n := r.found("bunions"); n != 2 || tt.closed == (len(r.sideAnswers(target)) > 0) {
+					t.Fatalf("before the erasure, %d conversations have the message: %v", n, r.messages(target))
+				}
+
+				must[any](r, "erase", protocol.Erase{Contact: id.Format(id.Contact, id.FromBytes(source.Contact))})
+				time.Sleep(time.Minute)
+				if r.found("bunions") > 0 || r.found("driver") != 1 {
+					t.Errorf("the answer is not masked: %v", r.messages(target))
+				}
+				if !r.node.Keeps(id.Ref{Kind: id.Conversation, ID: side.Conv}, "> "+common+" for the tent.") {
+					t.Errorf("the other customer has lost their words: %v", r.messages(target))
+				}
+			})
+		})
+	}
 }
 
 // endingContext reports its end as soon as a condition holds.

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"parley/internal/quotedheader"
 )
 
 // There are libraries that cut replies, but they return the text only, drop lines in the middle of it, and match with expressions that take
@@ -21,11 +23,9 @@ var (
 	// forwardLine stands above a forwarded message, whatever the subject is.
 	forwardLine = regexp.MustCompile(`(?i)^[>\s*_-]*(forwarded message|begin forwarded message|weitergeleitete nachricht|anfang der weitergeleiteten nachricht|message transféré|début du message (transféré|réexpédié)|mensaje reenviado|inicio del mensaje reenviado|mensagem encaminhada|messaggio inoltrato|doorgestuurd bericht|wiadomość przekazana dalej|przekazana wiadomość|пересылаемое сообщение|пересланное сообщение)[\s:*_-]*$`)
 
-	// sender is the first line of the headers that Outlook, Exchange and phones put above the earlier message.
-	sender      = regexp.MustCompile(`^[\s*_]*(From|Von|De|Od|Da|Van|Från|Fra|Lähettäjä|Feladó|Kimden|Odosielateľ|Odesílatel|Nadawca|Expéditeur|Remitente|От|Від|Από|مِ?ن|מאת|发件人|寄件者|差出人|보낸 사람)[*_]*[\s\x{a0}]*[:：][*_]*`)
-	subjectLine = regexp.MustCompile(`^[\s*_]*(Subject|Betreff|Objet|Sujet|Asunto|Assunto|Oggetto|Onderwerp|Temat|Ämne|Emne|Aihe|Tárgy|Konu|Předmět|Predmet|Тема|Θέμα|الموضوع|נושא|主题|主旨|件名|제목)[*_]*[\s\x{a0}]*[:：][*_]*`)
-	header      = regexp.MustCompile(`^[\s*_]*[^\s:：*_][^:：]{0,24}[:：][*_]*(\s|$)`)
-	ruler       = regexp.MustCompile(`^\s*(_{5,}|[-=]{2,}.{0,60}[-=]{2,})$`)
+	sender, subjectLine, header = quotedheader.Sender, quotedheader.Subject, quotedheader.Any
+
+	ruler = regexp.MustCompile(`^\s*(_{5,}|[-=]{2,}.{0,60}[-=]{2,})$`)
 
 	// The line above a quotation: "On 20 Dec 2026 at 17:00, Anna <anna@example.com> wrote:"
 	when    = regexp.MustCompile(`\b\d{1,2}[:.h]\d{2}\b|\b(19|20)\d\d\b`)
