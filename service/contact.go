@@ -1,6 +1,7 @@
 package service
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -78,6 +79,20 @@ func (e *Env) MaybeSame(ctx context.Context, card *ctc.View) ([]id.ID, *protocol
 		}
 	}
 	return others, nil
+}
+
+// OtherCustomers returns the other customers who have given the address of a card, without the card's own
+// entered records. It may block. Errors: those of the backend.
+func (e *Env) OtherCustomers(ctx context.Context, card *ctc.View, entered []*ctc.View) ([]*ctc.View, *protocol.Error) {
+	others, err := e.MaybeSame(ctx, card)
+	listed := append([]*ctc.View{card}, entered...)
+	for _, other := range others {
+		v, err := e.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: other})
+		if err == nil && !slices.ContainsFunc(listed, func(l *ctc.View) bool { return bytes.Equal(l.Id, v.Id) }) {
+			listed = append(listed, v)
+		}
+	}
+	return listed[1+len(entered):], err
 }
 
 // ContactRows checks the newest looks conversations of a contact and returns those that the caller may read, newest first and not more

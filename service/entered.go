@@ -144,8 +144,9 @@ func (e *Env) enteredOf(
 	}), nil
 }
 
-// mailAddresses returns the addresses whose e-mails reach one of a customer's records, and those
-// that the site has signed. One that was only typed may be somebody else's.
+// mailAddresses returns the addresses whose e-mails reach one of a customer's records, those that
+// the site has signed, and those with entered tickets from which the customer has answered. One that
+// was only typed may be somebody else's.
 func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, *protocol.Error) {
 	records := []*ctc.View{customer}
 	for _, m := range customer.Merged {
@@ -173,7 +174,35 @@ func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, 
 			}
 		}
 	}
+	for _, v := range records {
+		if v.Email == "" || slices.Contains(addresses, v.Email) {
+			continue
+		}
+		proven, err := e.ownsEnteredAddress(ctx, customer, v.Email)
+		if err != nil {
+			return nil, err
+		}
+		if proven {
+			addresses = append(addresses, v.Email)
+		}
+	}
 	return addresses, nil
+}
+
+// ownsEnteredAddress is OwnsAddress for an address for which tickets may have been entered. It
+// returns false for any other address, so that most cards need not read their conversations.
+func (e *Env) ownsEnteredAddress(ctx context.Context, customer *ctc.View, address string) (bool, *protocol.Error) {
+	claims, err := ViewOf[*idn.View](ctx, e.Backend, contact.Claimed(e.Backend.Derive, address))
+	if err != nil {
+		return false, err
+	}
+	if len(claims.GetEntered()) == 0 {
+		created, err := e.recordOfCreatedTickets(ctx, address, customer)
+		if created == nil {
+			return false, err
+		}
+	}
+	return e.OwnsAddress(ctx, customer, address)
 }
 
 // earlierAddresses returns the addresses that the site has signed for a customer, and that were

@@ -6,6 +6,11 @@ type Erase struct {
 	Conv    string `json:"conv,omitempty"`
 }
 
+// EraseOK says what the erasure of a customer leaves.
+type EraseOK struct {
+	MaybeSame []string `json:"maybe_same,omitempty" class:"plain" doc:"the other customers with the same e-mail address, as far as the caller may read them. They are not erased: erase those who are the same person"`
+}
+
 // Erasures asks for the receipts of erasures.
 type Erasures struct {
 	Redactions bool `json:"redactions,omitempty" doc:"the receipts of masked messages instead of the others"`

@@ -28,7 +28,7 @@ func New(o Options) *Service { return &Service{o} }
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {
 	return []*service.Command{
-		service.NewWrite[protocol.Erase, protocol.Empty](service.Command{Name: "erase", Needs: service.ConversationErase, Or: service.ContactErase, Scope: service.ByResult,
+		service.NewWrite[protocol.Erase, protocol.EraseOK](service.Command{Name: "erase", Needs: service.ConversationErase, Or: service.ContactErase, Scope: service.ByResult,
 			BlocksIf: service.Always,
 			Also:     service.ForContact(service.ContactErase, service.ConversationErase),
 			Summary:  "Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end."}, erase),

@@ -9,6 +9,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/erasures"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -23,7 +24,8 @@ import (
 func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	if b.Contact == "" {
-		return service.Plan{Target: r.Conv(b.Conv), Body: &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}}}, r.Err
+		body := &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}}
+		return service.Plan{Target: r.Conv(b.Conv), Body: body, OK: eraseOK(nil)}, r.Err
 	}
 	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
 	if b.Conv != "" {
@@ -44,6 +46,10 @@ func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Pla
 	if err != nil {
 		return service.Plan{}, err
 	}
+	spared, err := sparedCustomers(ctx, x, v, entered)
+	if err != nil {
+		return service.Plan{}, err
+	}
 	c := &ctc.Erase{}
 	for _, record := range entered {
 		c.Entered = append(c.Entered, record.Id)
@@ -52,7 +58,33 @@ func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Pla
 	if hidden > 0 {
 		err = alsoElsewhere()
 	}
-	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Erase{Erase: c}}}, err
+	body := &ctc.Command{Body: &ctc.Command_Erase{Erase: c}}
+	return service.Plan{Target: target, Body: body, OK: eraseOK(spared)}, err
+}
+
+func eraseOK(spared []string) func(event.Message) any {
+	return func(event.Message) any { return &protocol.EraseOK{MaybeSame: spared} }
+}
+
+// sparedCustomers returns the ids of the customers whom the caller may read, and who keep the address of
+// an erased one.
+func sparedCustomers(
+	ctx context.Context, x *service.Exec, erased *ctc.View, entered []*ctc.View,
+) (spared []string, _ *protocol.Error) {
+	others, err := x.OtherCustomers(ctx, erased, entered)
+	for _, v := range others {
+		if v.Email == "" { // it is erased already
+			continue
+		}
+		refusal := x.MayReadOf(ctx, v)
+		if service.Passing(refusal) != nil {
+			return nil, refusal
+		}
+		if refusal == nil {
+			spared = append(spared, id.Format(id.Contact, id.FromBytes(v.Id)))
+		}
+	}
+	return spared, err
 }
 
 // mayErase checks that the caller could erase each conversation of a customer, and has access to the card.

@@ -4,11 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"slices"
 
-	"parley/engine/channel"
 	"parley/engine/contact"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/identity"
 	"parley/engine/msg/conv"
@@ -16,7 +13,6 @@ import (
 	"parley/engine/msg/idn"
 	"parley/gateway/protocol"
 	"parley/service"
-	"parley/service/backend"
 )
 
 // Sender is a customer who has no connection and is known by an e-mail address. Its methods run the commands send and ticket, with the
@@ -103,7 +99,7 @@ func (s *Sender) consider(ctx context.Context, record id.ID, banned *protocol.Er
 	if err != nil || banned == nil && (muted == nil || s.Muted != nil) {
 		return err
 	}
-	if proven, err := s.owns(ctx, v); err != nil || !proven {
+	if proven, err := s.env.OwnsAddress(ctx, v, s.address); err != nil || !proven {
 		return err
 	}
 	s.Muted = muted
@@ -129,47 +125,6 @@ func (s *Sender) mutedOf(ctx context.Context, v *ctc.View) (*conv.View, *protoco
 		}
 	}
 	return nil, nil
-}
-
-// owns reports whether a record is that of the sender. Anybody can type an address into a form (F5). It is proven if the site has signed it,
-// or if a message from there has joined a conversation of the record, or began it.
-func (s *Sender) owns(ctx context.Context, v *ctc.View) (proven bool, _ *protocol.Error) {
-	if v.EmailProven && v.Email == s.address {
-		return true, nil
-	}
-	for _, l := range slices.Backward(v.Conversations) {
-		c, err := s.conversation(ctx, l)
-		if err != nil {
-			return false, err
-		}
-		if c.GetEmail() != s.address {
-			continue
-		}
-		origin, err := s.env.Origins().Of(ctx, c)
-		if err != nil {
-			return false, err
-		}
-		if origin == service.Entered { // its creator could otherwise ban any address that answers
-			continue
-		}
-		address := "" // of the conversation when the event was written; agents can change it
-		bad := backend.EachEvent(ctx, s.env.Backend, id.FromBytes(l.Conversation), false, func(e *event.Event) bool {
-			body, _ := e.Body.(*conv.Event)
-			p := body.GetPosted()
-			address = cmp.Or(body.GetStarted().GetEmail(), body.GetKindSet().GetEmail(), body.GetContactSet().GetEmail(), address)
-			proven = address == s.address && channel.Of(p.GetVia()).ProvesAddress && p.GetDoubt() == "" &&
-				!p.GetNote() && !p.GetPeople().GetInCopy() && !p.GetPeople().Forwarded() &&
-				p.GetMergedFrom() == nil // that came from the address of another conversation
-			return !proven
-		})
-		if bad != nil {
-			return false, service.Fault(bad)
-		}
-		if proven {
-			break
-		}
-	}
-	return proven, nil
 }
 
 // conversation returns nil if the conversation does not exist: a restored backup may lack one that a record names.

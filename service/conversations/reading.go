@@ -1,7 +1,6 @@
 package conversations
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -130,28 +129,13 @@ func card(ctx context.Context, x *service.Exec, b *protocol.OfContact) (*protoco
 	if err != nil {
 		return nil, err
 	}
-	same, err := maybeSame(ctx, x, v, entered)
+	same, err := x.OtherCustomers(ctx, v, entered)
 	if err != nil {
 		return nil, err
 	}
 	ok.Conversations = newestRows(ctx, x, append(ok.Conversations, rows...), entered)
 	ok.MaybeSame = newestRows(ctx, x, ok.MaybeSame, same)
 	return ok, nil
-}
-
-// maybeSame returns the other customers who have given the address of a card, without its own entered records.
-func maybeSame(
-	ctx context.Context, x *service.Exec, card *ctc.View, entered []*ctc.View,
-) ([]*ctc.View, *protocol.Error) {
-	others, err := x.MaybeSame(ctx, card)
-	listed := append([]*ctc.View{card}, entered...)
-	for _, other := range others {
-		v, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: other})
-		if err == nil && !slices.ContainsFunc(listed, func(l *ctc.View) bool { return bytes.Equal(l.Id, v.Id) }) {
-			listed = append(listed, v)
-		}
-	}
-	return listed[1+len(entered):], err
 }
 
 // newestRows adds the conversations of records that the caller may read to rows, and keeps as many as

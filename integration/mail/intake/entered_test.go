@@ -5,13 +5,16 @@ import (
 	"fmt"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
 	"parley/integration/mail/text"
+	"parley/service"
 )
 
 const forwardOfAnn = "\n________________\nFrom: Ann [mailto:" + ann + "]\nSent: today\nSubject: Chair\n\nIt wobbles."
@@ -68,6 +71,53 @@ func TestRepliesReachATicketOnAnEnteredRecord(t *testing.T) {
 				}
 				if got := r.messages(r.count(ann, 1)[0]); len(got) != want {
 					t.Errorf("the ticket has %v", got)
+				}
+			})
+		})
+	}
+}
+
+func TestATypedAddressCoversEnteredTicketsOnceTheCustomerHasAnsweredFromIt(t *testing.T) {
+	for _, tt := range []struct {
+		name, from, checkedBy string
+		proven                bool
+	}{
+		{name: "only typed"},
+		{name: "answered", from: ann, proven: true},
+		{name: "answered by somebody else", from: "eve@example.net"},
+		{name: "answered by a forger", from: ann, checkedBy: "mx.shop.example"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+				r.hireMarta()
+				visitor := id.ID{1: 7, 15: 7}
+				chat := r.node.Begin(visitor, "Ann", "They are too small.")
+				customer := id.Format(id.Contact, visitor)
+				must[any](r, "edit_contact", map[string]string{"contact": customer, "email": ann})
+				synctest.Wait()
+				if tt.from != "" {
+					to := text.Derive(r.node.Derive).ReplyAddress(helpdesk, chat)
+					r.take(r.mail(tt.from, to, "Yes, please."), tt.checkedBy)
+				}
+				forward := r.mail(marta, helpdesk, forwardOfAnn)
+				r.take(bytes.Replace(forward, []byte("Boots"), []byte("FW: Chair"), 1), "")
+				inbox := id.Format(id.Inbox, gatewaytest.Inbox)
+				ticket := map[string]string{"inbox": inbox, "email": ann, "subject": "Call", "text": "It wobbles."}
+				must[any](r, "ticket", ticket)
+				time.Sleep(time.Minute)
+
+				request := protocol.ExportContact{Contact: customer, Notes: true}
+				file := must[*service.Download](r, "export_contact", request)
+				exported := len(file.Data.(*protocol.CustomerData).Conversations)
+				spared := must[*protocol.EraseOK](r, "erase", protocol.Erase{Contact: customer}).MaybeSame
+				time.Sleep(time.Minute)
+				got := fmt.Sprintf("%d exported, %d stay, named %t", exported, r.found("wobbles"), len(spared) >= 2)
+				want := "1 exported, 2 stay, named true"
+				if tt.proven {
+					want = "3 exported, 0 stay, named false"
+				}
+				if got != want {
+					t.Errorf("%s, want %s", got, want)
 				}
 			})
 		})

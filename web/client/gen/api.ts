@@ -7302,6 +7302,10 @@ export interface components {
             contact?: string;
             conv?: string;
         };
+        EraseOK: {
+            /** @description the other customers with the same e-mail address, as far as the caller may read them. They are not erased: erase those who are the same person */
+            maybe_same?: string[];
+        };
         Erasure: {
             /** Format: int64 */
             at: number;
@@ -17965,7 +17969,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Empty"];
+                    "application/json": components["schemas"]["EraseOK"];
                 };
             };
             default: components["responses"]["Failure"];
