@@ -63,6 +63,16 @@ test('the files of a reply go back with its text, except those from before the m
   expect(files()).toEqual([['his.pdf'], ['early.pdf', 'hers.pdf']]);
 });
 
+test('a reply goes back although the undo overtakes its storing', () => {
+  lastFrom = 'anna';
+  show(merged);
+  live.drafts.beginReply('ben');
+  lastFrom = undefined;
+  write('Your invoice');
+  giveBack();
+  expect(['ben', 'anna'].map((conv) => live.drafts.get(conv, 'reply'))).toEqual(['', 'Your invoice']);
+});
+
 test('a file that answers the source goes back without a text', () => {
   lastFrom = 'anna';
   show(merged);

@@ -46,6 +46,8 @@ export class Drafts {
   #fields = new Map<string, (text: string, separator: string) => void>();
   #editors = new Map<string, Editor>();
   #merges = new Map<string, Merges>();
+  /** The source that each reply answers which is begun in its field, and is not stored yet. */
+  readonly #begunFor = new Map<string, string | undefined>();
 
   constructor(store: Store, agent: string, hasFiles: (conv: string, mode: Mode) => boolean = () => false) {
     this.#store = store;
@@ -67,9 +69,10 @@ export class Drafts {
     const name = this.name(conv, kind);
     const stays = text.trim() !== '' && !this.#erased.has(conv);
     if ((kind === 'reply' || kind === 'note') && (!stays || this.get(conv, kind) === '')) {
-      const source = stays && kind === 'reply' ? this.#merges.get(conv)?.answeredSource() : undefined;
+      const source = stays && kind === 'reply' ? this.#answeredSource(conv) : undefined;
       this.#setParts(conv, kind, source ? [{ source, before: '', text }] : []);
     }
+    if (kind === 'reply') this.#begunFor.delete(conv);
     if (stays && kind === 'reply') this.#recordSources(conv);
     if (stays) return this.#store.set(name, text);
     this.#store.remove(name);
@@ -226,6 +229,15 @@ export class Drafts {
       this.#editors.get(conv)?.save(); // a reply may have been begun, and not be stored yet
       this.#merges.delete(conv);
     };
+  }
+
+  /** Notes whom a reply answers at its first letter. It is stored after a pause, when the merge may have been undone. */
+  beginReply(conv: string): void {
+    this.#begunFor.set(conv, this.#merges.get(conv)?.answeredSource());
+  }
+
+  #answeredSource(conv: string): string | undefined {
+    return this.#begunFor.has(conv) ? this.#begunFor.get(conv) : this.#merges.get(conv)?.answeredSource();
   }
 
   /** Stores the fields of a conversation if it is open, and returns its reply. */

@@ -171,6 +171,7 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
     answer: () => answers.current[mode],
     change: (next, answer) => {
       if (answer || next === '') answers.current[mode] = answer;
+      if (text === '' && mode === 'reply') live.drafts.beginReply(conv);
       if (text === '' || since.current === 0) since.current = live.now();
       put(next);
       setSaved('');
