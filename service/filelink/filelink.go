@@ -25,7 +25,8 @@ const Path = "/files/"
 const (
 	Prefix          = "flnk1"
 	Alphabet        = "abcdefghijklmnopqrstuvwxyz234567"
-	SignatureLength = signatureBytes * 8 / 5 // characters
+	SignatureLength = signatureBytes * 8 / 5         // characters
+	EncodedLength   = ((hashAt+hashBytes)*8 + 4) / 5 // the characters behind Prefix
 
 	signatureBytes = 15
 	hashBytes      = 6

@@ -29,6 +29,7 @@ import (
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
 	"parley/service"
+	"parley/service/backend"
 	"parley/service/channels"
 )
 
@@ -90,7 +91,8 @@ const (
 //
 // Errors: *Refused; *Held if only this message has to wait. After any other error, the message has to be taken again.
 func (i *Intake) Take(ctx context.Context, inbox id.ID, raw []byte, checkedBy string) error {
-	t := i.begin(inbox, receive.WithoutSecretLinks(raw), checkedBy)
+	keys := backend.ValidSecretKeys(i.Service.Backend, i.Now())
+	t := i.begin(inbox, receive.WithoutSecretLinks(raw, keys...), checkedBy)
 	result, err := t.take(ctx)
 	for why := (*aside)(nil); errors.As(err, &why); {
 		if t.accepted, err = t.setAside(ctx, why); t.accepted {

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/base64"
 	"regexp"
+
+	"parley/engine/centre"
 )
 
 // A sign-in link ends with link_, the agent's id and a secret. Quoted-printable can break a line anywhere, and filters for phishing escape
@@ -25,15 +27,18 @@ const (
 // links are overwritten with x. Replies and bounces quote such links. Whoever reads one in a ticket
 // could sign in as the invited agent, rate as the customer, or open a file of another conversation.
 // The bytes of the message are changed, and not the parsed text, because the original is kept too.
-func WithoutSecretLinks(raw []byte) []byte {
-	if hidden := hideLinks(raw, maxForwards); hidden != nil {
+//
+// With the centre's keys, a file link that none of them has signed stays. It is how another centre that uses parley
+// sends a large file.
+func WithoutSecretLinks(raw []byte, keys ...centre.SecretKey) []byte {
+	if hidden := hideLinks(raw, maxForwards, keys); hidden != nil {
 		return hidden
 	}
 	return raw
 }
 
 // hideLinks returns a changed copy of the same length, or nil if there is no link. It decodes Base64 up to the given depth.
-func hideLinks(text []byte, depth int) (hidden []byte) {
+func hideLinks(text []byte, depth int, keys []centre.SecretKey) (hidden []byte) {
 	overwrite := func(at int, with []byte) {
 		if hidden == nil {
 			hidden = bytes.Clone(text)
@@ -46,14 +51,14 @@ func hideLinks(text []byte, depth int) (hidden []byte) {
 		}
 	}
 	for _, token := range signedTokens {
-		for at := range token.signatures(text) {
+		for at := range token.signatures(text, keys) {
 			overwrite(at, []byte("x"))
 		}
 	}
 	for at := 0; at < len(text) && depth > 0; {
 		n, encoded := nextBlock(text[at:])
 		if encoded && n <= 2*maxBody {
-			if block := hideInBase64(text[at:at+n], depth-1); block != nil {
+			if block := hideInBase64(text[at:at+n], depth-1, keys); block != nil {
 				overwrite(at, block)
 			}
 		}
@@ -79,9 +84,9 @@ func nextBlock(text []byte) (n int, encoded bool) {
 }
 
 // hideInBase64 is hideLinks for lines of Base64. The lines keep their lengths.
-func hideInBase64(block []byte, depth int) []byte {
+func hideInBase64(block []byte, depth int, keys []centre.SecretKey) []byte {
 	content, _ := base64.StdEncoding.AppendDecode(nil, block) // what precedes an error is read
-	if content = hideLinks(content, depth); content == nil {
+	if content = hideLinks(content, depth, keys); content == nil {
 		return nil
 	}
 	encoded, block := base64.StdEncoding.AppendEncode(nil, content), bytes.Clone(block)

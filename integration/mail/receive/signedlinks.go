@@ -5,6 +5,7 @@ import (
 	"iter"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/service/filelink"
 	"parley/service/ratinglink"
 )
@@ -21,15 +22,33 @@ var signedTokens = []signedToken{
 	{filelink.Prefix, filelink.Alphabet, filelink.SignatureLength},
 }
 
+// isForeignFileLink reports whether a whole file link begins at a position, and none of the keys has signed it.
+func isForeignFileLink(text []byte, at int, keys []centre.SecretKey) bool {
+	positions := signedToken{filelink.Prefix, filelink.Alphabet, filelink.EncodedLength}.signature(text, at)
+	if len(keys) == 0 || positions == nil {
+		return false
+	}
+	token := []byte(filelink.Prefix)
+	for _, position := range positions {
+		token = append(token, text[position])
+	}
+	_, own := filelink.Parse(string(token), keys)
+	return !own
+}
+
 // signatures yields the position of each character in the signatures of such tokens.
 // It is no regular expression, because those take seconds for a large message.
-func (t signedToken) signatures(text []byte) iter.Seq[int] {
+func (t signedToken) signatures(text []byte, keys []centre.SecretKey) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for start, c := range text {
 			if c != t.prefix[0] {
 				continue
 			}
-			for _, at := range t.signature(text, start) {
+			signature := t.signature(text, start)
+			if signature != nil && isForeignFileLink(text, start, keys) {
+				continue
+			}
+			for _, at := range signature {
 				if !yield(at) {
 					return
 				}

@@ -41,6 +41,7 @@ func TestRatingLinksAreOverwritten(t *testing.T) {
 
 func TestFileLinksAreOverwritten(t *testing.T) {
 	key := centre.SecretKey{Derive: func(string, []byte) id.ID { return id.ID{1, 2, 3} }}
+	other := centre.SecretKey{Derive: func(string, []byte) id.ID { return id.ID{4, 5, 6} }}
 	token := filelink.To(id.ID{1: 7}, 3, &conv.Attachment{Hash: []byte("a hash")}).Token(key)
 	rest := token[len(filelink.Prefix)+filelink.SignatureLength:]
 	hidden := filelink.Prefix + strings.Repeat("x", filelink.SignatureLength) + rest
@@ -52,8 +53,11 @@ func TestFileLinksAreOverwritten(t *testing.T) {
 			link := "https://chat.example" + filelink.Path + token[:20] + "\r\n> " + token[20:]
 			return "From: cy@example.org\r\n\r\n" + encode("> Download large.mp4:\r\n> "+link)
 		}
-		if got := receive.WithoutSecretLinks([]byte(message(token))); string(got) != message(hidden) {
+		if got := receive.WithoutSecretLinks([]byte(message(token)), other, key); string(got) != message(hidden) {
 			t.Errorf("%s:\n%s", name, got)
+		}
+		if got := receive.WithoutSecretLinks([]byte(message(token)), other); string(got) != message(token) {
+			t.Errorf("%s, in another centre:\n%s", name, got)
 		}
 	}
 }
