@@ -33,7 +33,8 @@ func (r *redaction) unrecordedAnswers(erased *erasedText) (found []id.ID, _ erro
 		return nil, nil
 	}
 	ways := []func(*erasedText) ([]id.ID, error){r.answersOfRecipients}
-	if r.eraser.opts.Searchable {
+	// A node of an older release finds nothing for a search without a viewer, and does not say so.
+	if r.eraser.opts.Searchable && r.eraser.node.ClusterVersion() >= conversation.QuotedSince {
 		ways = append(ways, r.answersByMessage, r.answersByAddress)
 	}
 	for _, find := range ways {
