@@ -83,11 +83,12 @@ func (d *draft) end() error {
 
 // finish resolves the conversation, and closes it at once if its style requires that. who is zero for the sender of the input.
 func (d *draft) finish(by conv.CloseReason, who event.Author) {
-	d.finishAsOf(cmp.Or(d.resolveRequestedAt, d.now()), by, who)
+	d.finishWith(&conv.Resolved{By: by}, cmp.Or(d.resolveRequestedAt, d.now()), who)
 }
 
-// finishAsOf is finish for a resolution that counts from an earlier time.
-func (d *draft) finishAsOf(at int64, by conv.CloseReason, who event.Author) {
+// finishWith is finish for an event, which it completes. The resolution counts from the given time.
+func (d *draft) finishWith(resolved *conv.Resolved, at int64, who event.Author) {
+	by := resolved.By
 	d.endSources(by)
 	owner, r, queued := d.owner, d.r, d.queuedN
 	if d.route == conv.Route_OFFERED {
@@ -97,8 +98,8 @@ func (d *draft) finishAsOf(at int64, by conv.CloseReason, who event.Author) {
 	d.endSeek("ended")
 	after := d.resolvedFor(by)
 	d.finished = true
-	survey := d.offersSurvey() && !d.surveyTooSoon()
-	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue, UndoMs: max(0, d.now()-at)}
+	survey := !resolved.Restored && d.offersSurvey() && !d.surveyTooSoon()
+	resolved.Survey, resolved.R, resolved.Late, resolved.UndoMs = survey, r.Bytes(), d.overdue, max(0, d.now()-at)
 	if after > 0 && !d.muted {
 		resolved.CloseAt = d.after(after)
 	}

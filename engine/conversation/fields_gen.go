@@ -427,6 +427,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		DeletedAt:        f.deletedAt,
 		ErasedAt:         f.erasedAt,
 		Targets:          f.targets,
+		WroteByEmail:     f.wroteByEmail,
 	}
 }
 
@@ -509,4 +510,5 @@ func (f *fields) fromView(m *conv.View) {
 	f.deletedAt = m.DeletedAt
 	f.erasedAt = m.ErasedAt
 	f.targets = m.Targets
+	f.wroteByEmail = m.WroteByEmail
 }

@@ -92,8 +92,7 @@ func (d *draft) restoreStatus(before *conv.StatusBeforeMerge) {
 	case before == nil || d.ended():
 	case before.Status == conv.Status_RESOLVED:
 		if !slices.ContainsFunc(d.merged, isUnfinished) {
-			// A resolution that is dated before the reopening takes it back, so that reports count neither.
-			d.finishAsOf(d.reopenedAt-1, before.Reason, d.actor)
+			d.finishWith(&conv.Resolved{By: before.Reason, Restored: true}, before.EndedAt, d.actor)
 		}
 	case !slices.ContainsFunc(d.merged, awaitsReaction) && d.mayReturn():
 		d.parkAgain(&conv.StatusSet{Status: before.Status, Until: before.SnoozedUntil})
@@ -120,7 +119,7 @@ func (c *core) trackMergeChanges(body *conv.Event, by event.Author) {
 	case *conv.Event_Reopened:
 		if b.Reopened.Reversible {
 			c.beforeMerge = &conv.StatusBeforeMerge{
-				Status: c.status, Reason: c.reason, SnoozedUntil: c.snoozedUntil,
+				Status: c.status, Reason: c.reason, SnoozedUntil: c.snoozedUntil, EndedAt: c.endedAt,
 			}
 		}
 	case *conv.Event_StatusSet:

@@ -53,9 +53,12 @@ func inRanges(ranges []*conv.MailRange, pub uint64) bool {
 	return slices.ContainsFunc(ranges, func(r *conv.MailRange) bool { return r.After < pub && pub <= r.Upto })
 }
 
-// HasFailed reports whether a message to the customer has failed for good, by e-mail or in a messaging channel.
+// HasFailed reports whether a message to the customer has failed for good, by e-mail or in a messaging channel. One
+// that the customer has read in the chat has arrived, unless the customer waits for an e-mail.
 func HasFailed(v *conv.View, message *event.Event) bool {
-	return inRanges(v.UnsentMail, message.Pub) ||
+	answersEmail := v.WroteByEmail || slices.ContainsFunc(v.Merged, expectsReplyOutside)
+	read := message.Pub <= v.Marks.GetOf()["c"].GetSeen() && !answersEmail
+	return inRanges(v.UnsentMail, message.Pub) && !read ||
 		DeliveryOf(v.Messaging, message.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
 }
 

@@ -211,11 +211,27 @@ func TestT40AFailedReplyToAnEmailReturnsTheChat(t *testing.T) {
 	k.do(customer, &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "Any news?", Via: "email"}}})
 	k.s.Mark(customer, 0, k.do(event.Agent(ana), say("It has left.")).Pub)
 	k.do(event.Agent(ana), resolve)
-	k.mailed(k.mailsReplies(), conversation.MailRefused, nil)
+	refused := k.mailsReplies()
+	k.mailed(refused, conversation.MailRefused, nil)
+	if !conversation.HasFailed(k.s.View(), &event.Event{Pub: refused.Upto}) {
+		t.Error("the reply counts as arrived")
+	}
 	k.returnsTo(t, ana)
 	k.do(event.Agent(ana), sendNow)
 	if again := k.mail(); !again.GetAnswersEmail() {
 		t.Errorf("the sender would leave out %v as read", again)
+	}
+}
+
+func TestAReplyThatIsReadAfterItsEmailHasFailedHasArrived(t *testing.T) {
+	k, _ := repliedTicket(t)
+	refused := k.mailsReplies()
+	k.mailed(refused, conversation.MailRefused, nil)
+	reply := &event.Event{Pub: refused.Upto}
+	before := conversation.HasFailed(k.s.View(), reply)
+	k.s.Mark(customer, 0, refused.Upto)
+	if after := conversation.HasFailed(k.s.View(), reply); !before || after {
+		t.Errorf("failed before it is read: %v, and afterwards: %v", before, after)
 	}
 }
 

@@ -35,17 +35,16 @@ func (m *measuring) unmerge() bool {
 	return true
 }
 
-// restoreEnd handles a resolution that is dated before the last reopening. A merge had reopened the conversation as
-// its target, and is undone. The earlier end stays the only one.
+// restoreEnd handles a restored resolution. A merge had reopened the conversation as its target, and is undone.
+// The earlier end stays the only one.
 func (m *measuring) restoreEnd() {
 	m.Uncounted = m.pub
 	m.Ended, m.Held, m.Queued, m.Asked, m.Responded = true, 0, 0, 0, true
 }
 
-// TakesBackReopening reports whether the next event is a resolution that is dated before the last reopening. The
+// TakesBackReopening reports whether the next event is a restored resolution. The
 // caller of Apply then has to replace the earlier outcomes by those of a Ledger.
 func (p *Progress) TakesBackReopening(e *event.Event) bool {
 	body, _ := e.Body.(*conv.Event)
-	undo := body.GetResolved().GetUndoMs()
-	return undo > 0 && e.At.UnixMilli()-undo < p.Began && !p.Ended && !p.IsMerged()
+	return body.GetResolved().GetRestored() && !p.Ended && !p.IsMerged()
 }

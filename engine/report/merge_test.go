@@ -45,10 +45,10 @@ func TestMergedConversations(t *testing.T) {
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1, resolution_target 1/1"},
 		{"undone for an unanswered message", events{taken, resolved(), merged(), undone},
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 1/1"},
-		{"a target that is resolved again", events{taken, resolved(), undone, taken, resolvedAfterUndo(2001)},
+		{"a target that is resolved again", events{taken, resolved(), undone, taken, restored(3000)},
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1"},
 		{"a target that is reopened later",
-			events{taken, resolved(), undone, resolvedAfterUndo(1001), undone, taken, resolvedAfterUndo(2000)},
+			events{taken, resolved(), undone, restored(2000), undone, taken, resolvedAfterUndo(2000)},
 			"demand 1/0, abandoned 0/1, handling 2/0, reopened 1/2"},
 		{"merged again", events{merged(), undone, queued(sales), merged()}, "merged 1/0"},
 	} {
@@ -80,4 +80,9 @@ func TestARatingCountsForAMergedConversation(t *testing.T) {
 			t.Errorf("%s: %v", metric, row)
 		}
 	}
+}
+
+// restored returns the resolution of a target whose merge is undone, and which was first resolved some time ago.
+func restored(agoMS int64) *conv.Event {
+	return &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{Restored: true, UndoMs: agoMS}}}
 }

@@ -157,10 +157,9 @@ func (r *recount) withoutUndo(from, to int) int64 {
 	return max(0, r.between(from, to)-undo)
 }
 
-// restoresEnd reports whether the event is a resolution that is dated before the last reopening.
+// restoresEnd reports whether the event is a restored resolution, which takes the last reopening back.
 func (r *recount) restoresEnd(i int) bool {
-	undo := r.body(i).GetResolved().GetUndoMs()
-	return undo > 0 && r.ends(i) && !r.ended(i) && undo > r.between(r.began(i), i)
+	return r.body(i).GetResolved().GetRestored() && r.ends(i) && !r.ended(i)
 }
 
 func (r *recount) withdrawReopening(i int) {

@@ -98,7 +98,9 @@ type ArchivedEvent struct {
 	Side   *Side       `json:"side,omitempty" doc:"of a note that is an e-mail to or from a third party; without messages"`
 	People *MailPeople `json:"people,omitempty" doc:"with side"`
 	Survey bool        `json:"survey,omitempty" doc:"of resolved: the chat has asked for a rating"`
-	UndoMS int64       `json:"undo_ms,omitempty" doc:"of resolved: how long it could be undone before; no duration counts that"`
+	UndoMS int64       `json:"undo_ms,omitempty" doc:"of resolved: how long before this event it was decided; no duration counts that"`
+
+	Restored bool `json:"restored,omitempty" doc:"of resolved: a merge was undone, so the last reopening does not count"`
 
 	Additions []Addition `json:"additions,omitempty" doc:"as in a message, without message_seq. An import finds the earlier message by the excerpt"`
 }

@@ -33,6 +33,7 @@ func TestATargetThatAnUndoResolvesAgainCountsOnce(t *testing.T) {
 		Do[any](agent, "send", protocol.Send{Conv: target, Text: "They are on their way."})
 		r.Pass(time.Second)
 		Do[any](agent, "resolve", protocol.Resolve{Conv: target})
+		endedAt := admin.Row(target).EndedAt
 		source := leaveTicket(customer)
 		want := "resolution 1, reopened 0, resolution_target 1, next_reply_target 0"
 		if got := outcomes(admin); got != want {
@@ -47,6 +48,9 @@ func TestATargetThatAnUndoResolvesAgainCountsOnce(t *testing.T) {
 		Do[any](admin, "unmerge_conversation", protocol.OfConv{Conv: source})
 		if got := outcomes(admin); got != want || admin.Row(target).Status != "resolved" {
 			t.Errorf("after the undo the target is %s, with %s", admin.Row(target).Status, got)
+		}
+		if got := admin.Row(target).EndedAt; got != endedAt {
+			t.Errorf("after the undo the target has ended at %d, want %d", got, endedAt)
 		}
 	})
 }

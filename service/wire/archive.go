@@ -181,7 +181,7 @@ func archiveStatusSet(a *protocol.ArchivedEvent, b *conv.StatusSet) {
 }
 
 func archiveResolved(a *protocol.ArchivedEvent, b *conv.Resolved) {
-	a.Value, a.Survey, a.UndoMS = closeReasons.at(b.By), b.Survey, b.UndoMs
+	a.Value, a.Survey, a.UndoMS, a.Restored = closeReasons.at(b.By), b.Survey, b.UndoMs, b.Restored
 }
 
 func archiveReopened(a *protocol.ArchivedEvent, b *conv.Reopened) {

@@ -317,7 +317,7 @@ func (r *archiveReader) resolved(e *protocol.ArchivedEvent) *conv.Resolved {
 	by := archivedWord(r, "reason", closeReasons, e.Value)
 	resolved := &conv.Resolved{By: by, Survey: e.Survey}
 	if e.UndoMS > 0 && r.supportsSince(conversation.UndoTimeSince, "the times for undoing resolutions") {
-		resolved.UndoMs = e.UndoMS
+		resolved.UndoMs, resolved.Restored = e.UndoMS, e.Restored
 	}
 	return resolved
 }

@@ -4415,6 +4415,7 @@ type StatusBeforeMerge struct {
 	Status        Status                 `protobuf:"varint,1,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
 	Reason        CloseReason            `protobuf:"varint,2,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"` // of a resolution
 	SnoozedUntil  int64                  `protobuf:"varint,3,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`
+	EndedAt       int64                  `protobuf:"varint,4,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"` // of a resolution
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4466,6 +4467,13 @@ func (x *StatusBeforeMerge) GetReason() CloseReason {
 func (x *StatusBeforeMerge) GetSnoozedUntil() int64 {
 	if x != nil {
 		return x.SnoozedUntil
+	}
+	return 0
+}
+
+func (x *StatusBeforeMerge) GetEndedAt() int64 {
+	if x != nil {
+		return x.EndedAt
 	}
 	return 0
 }
@@ -13284,7 +13292,8 @@ type Resolved struct {
 	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`                             // reservation that ended with it
 	Unmerged      bool                   `protobuf:"varint,2510,opt,name=unmerged,proto3" json:"unmerged,omitempty"`           // an undone merge restores an earlier resolution. Since cluster version 6
 	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`                    // as in Assigned
-	UndoMs        int64                  `protobuf:"varint,2511,opt,name=undo_ms,json=undoMs,proto3" json:"undo_ms,omitempty"` // the time since ResolveScheduled, which counts in no duration. Since cluster version 8
+	UndoMs        int64                  `protobuf:"varint,2511,opt,name=undo_ms,json=undoMs,proto3" json:"undo_ms,omitempty"` // the time since the resolution was decided, which counts in no duration. Since cluster version 8
+	Restored      bool                   `protobuf:"varint,2512,opt,name=restored,proto3" json:"restored,omitempty"`           // a merge into this conversation is undone, which takes its reopening back. Since cluster version 8
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13366,6 +13375,13 @@ func (x *Resolved) GetUndoMs() int64 {
 		return x.UndoMs
 	}
 	return 0
+}
+
+func (x *Resolved) GetRestored() bool {
+	if x != nil {
+		return x.Restored
+	}
+	return false
 }
 
 type Reopened struct {
@@ -15215,17 +15231,18 @@ type View struct {
 	SentChanges       []*SentChange          `protobuf:"bytes,2700,rep,name=sent_changes,json=sentChanges,proto3" json:"sent_changes,omitempty"`
 	Verification      *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
-	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
-	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                               // agents and queues that got it by a transfer since the customer last came, at most 16
-	Verified          bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                               // the site has signed who the customer is
-	Deleted           []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                           // seqs of deleted messages
-	Mentioned         [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                               // agents who were mentioned in notes, newest last
-	Record            *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                                    // none = that of the contact
-	EmailFailed       bool                   `protobuf:"varint,120,opt,name=email_failed,json=emailFailed,proto3" json:"email_failed,omitempty"`      // the last e-mail to the customer's address came back
-	MailNext          int64                  `protobuf:"varint,200,opt,name=mail_next,json=mailNext,proto3" json:"mail_next,omitempty"`               // an e-mail is not sent yet, and this is the next attempt, unix ms
-	MailFailedAt      int64                  `protobuf:"varint,520,opt,name=mail_failed_at,json=mailFailedAt,proto3" json:"mail_failed_at,omitempty"` // when an e-mail with replies has failed for good; 0 = none, or they were sent again
-	UnsentMail        []*MailRange           `protobuf:"bytes,522,rep,name=unsent_mail,json=unsentMail,proto3" json:"unsent_mail,omitempty"`          // the replies of those e-mails
-	Copies            []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                    // as in State
+	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                            // open ones, and agents who take part
+	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                                // agents and queues that got it by a transfer since the customer last came, at most 16
+	Verified          bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                                // the site has signed who the customer is
+	Deleted           []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                            // seqs of deleted messages
+	Mentioned         [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                                // agents who were mentioned in notes, newest last
+	Record            *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                                     // none = that of the contact
+	EmailFailed       bool                   `protobuf:"varint,120,opt,name=email_failed,json=emailFailed,proto3" json:"email_failed,omitempty"`       // the last e-mail to the customer's address came back
+	MailNext          int64                  `protobuf:"varint,200,opt,name=mail_next,json=mailNext,proto3" json:"mail_next,omitempty"`                // an e-mail is not sent yet, and this is the next attempt, unix ms
+	MailFailedAt      int64                  `protobuf:"varint,520,opt,name=mail_failed_at,json=mailFailedAt,proto3" json:"mail_failed_at,omitempty"`  // when an e-mail with replies has failed for good; 0 = none, or they were sent again
+	UnsentMail        []*MailRange           `protobuf:"bytes,522,rep,name=unsent_mail,json=unsentMail,proto3" json:"unsent_mail,omitempty"`           // the replies of those e-mails
+	WroteByEmail      bool                   `protobuf:"varint,2710,opt,name=wrote_by_email,json=wroteByEmail,proto3" json:"wrote_by_email,omitempty"` // as in State
+	Copies            []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                     // as in State
 	Copied            []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`
 	BlindCopied       []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`
 	Sides             []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`
@@ -15775,6 +15792,13 @@ func (x *View) GetUnsentMail() []*MailRange {
 		return x.UnsentMail
 	}
 	return nil
+}
+
+func (x *View) GetWroteByEmail() bool {
+	if x != nil {
+		return x.WroteByEmail
+	}
+	return false
 }
 
 func (x *View) GetCopies() []string {
@@ -17217,11 +17241,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"attributes\x18\x02 \x03(\tB\x04\x80\xb5\x18\x01R\n" +
 	"attributes\x12\x1a\n" +
-	"\bawaiting\x18\x03 \x03(\x03R\bawaiting\"\x97\x01\n" +
+	"\bawaiting\x18\x03 \x03(\x03R\bawaiting\"\xb2\x01\n" +
 	"\x11StatusBeforeMerge\x12+\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x120\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x18.parley.conv.CloseReasonR\x06reason\x12#\n" +
-	"\rsnoozed_until\x18\x03 \x01(\x03R\fsnoozedUntil\"\xc0\x01\n" +
+	"\rsnoozed_until\x18\x03 \x01(\x03R\fsnoozedUntil\x12\x19\n" +
+	"\bended_at\x18\x04 \x01(\x03R\aendedAt\"\xc0\x01\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
 	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\x12\x17\n" +
@@ -18026,7 +18051,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06action\x18\b \x01(\bR\x06action\"3\n" +
 	"\tSeekEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x18\n" +
-	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"\xc1\x01\n" +
+	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"\xde\x01\n" +
 	"\bResolved\x12(\n" +
 	"\x02by\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x02by\x12\x16\n" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
@@ -18034,7 +18059,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x01r\x18\x04 \x01(\fR\x01r\x12\x1b\n" +
 	"\bunmerged\x18\xce\x13 \x01(\bR\bunmerged\x12\x13\n" +
 	"\x04late\x18\xec\x04 \x01(\bR\x04late\x12\x18\n" +
-	"\aundo_ms\x18\xcf\x13 \x01(\x03R\x06undoMs\"\xaf\x02\n" +
+	"\aundo_ms\x18\xcf\x13 \x01(\x03R\x06undoMs\x12\x1b\n" +
+	"\brestored\x18\xd0\x13 \x01(\bR\brestored\"\xaf\x02\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
@@ -18184,7 +18210,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xa3\x18\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xca\x18\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -18268,7 +18294,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tmail_next\x18\xc8\x01 \x01(\x03R\bmailNext\x12%\n" +
 	"\x0email_failed_at\x18\x88\x04 \x01(\x03R\fmailFailedAt\x128\n" +
 	"\vunsent_mail\x18\x8a\x04 \x03(\v2\x16.parley.conv.MailRangeR\n" +
-	"unsentMail\x12\x1d\n" +
+	"unsentMail\x12%\n" +
+	"\x0ewrote_by_email\x18\x96\x15 \x01(\bR\fwroteByEmail\x12\x1d\n" +
 	"\x06copies\x18\xd0\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x1d\n" +
 	"\x06copied\x18\xd1\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12(\n" +
 	"\fblind_copied\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\vblindCopied\x12.\n" +

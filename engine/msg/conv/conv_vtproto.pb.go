@@ -3728,6 +3728,11 @@ func (m *StatusBeforeMerge) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.EndedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.EndedAt))
+		i--
+		dAtA[i] = 0x20
+	}
 	if m.SnoozedUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.SnoozedUntil))
 		i--
@@ -13205,6 +13210,20 @@ func (m *Resolved) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Restored {
+		i--
+		if m.Restored {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9d
+		i--
+		dAtA[i] = 0x80
+	}
 	if m.UndoMs != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UndoMs))
 		i--
@@ -15009,6 +15028,20 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.WroteByEmail {
+		i--
+		if m.WroteByEmail {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa9
+		i--
+		dAtA[i] = 0xb0
 	}
 	if m.ReplyFailed {
 		i--
@@ -18877,6 +18910,9 @@ func (m *StatusBeforeMerge) SizeVT() (n int) {
 	}
 	if m.SnoozedUntil != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.SnoozedUntil))
+	}
+	if m.EndedAt != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.EndedAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -22771,6 +22807,9 @@ func (m *Resolved) SizeVT() (n int) {
 	if m.UndoMs != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.UndoMs))
 	}
+	if m.Restored {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -23741,6 +23780,9 @@ func (m *View) SizeVT() (n int) {
 		}
 	}
 	if m.ReplyFailed {
+		n += 4
+	}
+	if m.WroteByEmail {
 		n += 4
 	}
 	n += len(m.unknownFields)
@@ -31888,6 +31930,25 @@ func (m *StatusBeforeMerge) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.SnoozedUntil |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 4:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field EndedAt", wireType)
+			}
+			m.EndedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.EndedAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
@@ -54685,6 +54746,26 @@ func (m *Resolved) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 					break
 				}
 			}
+		case 2512:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Restored", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Restored = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -61260,6 +61341,26 @@ func (m *View) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 				}
 			}
 			m.ReplyFailed = bool(v != 0)
+		case 2710:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field WroteByEmail", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.WroteByEmail = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -5702,6 +5702,8 @@ export interface components {
             queue?: string;
             /** @description what an e-mail repeats, or the arguments or the result of a tool */
             quoted?: string;
+            /** @description of resolved: a merge was undone, so the last reopening does not count */
+            restored?: boolean;
             /** @description of a note that is an e-mail to or from a third party; without messages */
             side?: components["schemas"]["Side"];
             /** @description of resolved: the chat has asked for a rating */
@@ -5711,7 +5713,7 @@ export interface components {
             type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rating_asked" | "rating_failed" | "rated" | "relayed";
             /**
              * Format: int64
-             * @description of resolved: how long it could be undone before; no duration counts that
+             * @description of resolved: how long before this event it was decided; no duration counts that
              */
             undo_ms?: number;
             /** @description the kind, status, reason, channel, score or conversation */

@@ -84,6 +84,8 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 		c.Events = append(c.Events, protocol.ArchivedEvent{Type: "bot_assigned", At: at, By: "system", Bot: "Robin", Value: "returned"})
 		c.Events = append(c.Events, supplierAnswer(at),
 			protocol.ArchivedEvent{Type: "resolved", At: at, By: "system", Value: "agent", Survey: true, UndoMS: 9000},
+			protocol.ArchivedEvent{Type: "reopened", At: at, By: "system"},
+			protocol.ArchivedEvent{Type: "resolved", At: at, By: "system", Value: "agent", UndoMS: 9000, Restored: true},
 			protocol.ArchivedEvent{Type: "reopened", At: at, By: "system"})
 		muted.ID, muted.Customer, muted.Muted, muted.Style, muted.Agent = id.Format(id.Conversation, id.ID{2}), c.Customer, true, "live", "ana"
 		muted.Events[0].Files = nil
