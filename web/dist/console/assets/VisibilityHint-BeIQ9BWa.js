@@ -1,1 +1,0 @@
-import{Ii as e,Li as t,f as i,h as r}from"./first-DFMtEBYO.js";import{n}from"./locales-DzknFto0.js";function a(){let a=e();r();let o=t(e=>e.queues!==null&&e.queues.length<i(e).length),s=a.session.customRole?.scope;return s===`own`?n(`youSeeOwn`):s===`team`?n(`youSeeTeam`):o?n(`whichYouSee`):null}export{a as t};

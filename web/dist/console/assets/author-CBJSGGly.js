@@ -1,1 +1,0 @@
-import{g as e}from"./i18n-C_eAwRS5.js";function t({kind:t,name:n=``,program:r,rule:i}){return t===`bot`?e(`botNamed`,{name:n}):i?e(`ruleNamed`,{name:i.name}):r?e(`programNamed`,{name:r.name}):n}var n=({kind:e,program:t})=>e===`system`&&!t;export{n,t};

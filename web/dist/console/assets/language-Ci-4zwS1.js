@@ -1,0 +1,1 @@
+import{d as e,h as t,o as n}from"./i18n-BdJ-ESVi.js";var r=e(t()).catch(()=>e(`en`)).then(n);export{r as t};

@@ -1,1 +1,0 @@
-import{d as e,h as t,o as n}from"./i18n-C_eAwRS5.js";var r=e(t()).catch(()=>e(`en`)).then(n);export{r as t};

@@ -1,1 +1,0 @@
-import{v as e}from"./i18n-C_eAwRS5.js";var{t,list:n}=e();export{t as n,n as t};

@@ -1,1 +1,0 @@
-import{v as e}from"./i18n-C_eAwRS5.js";var{t,count:n,list:r}=e();export{t as n,r as t};

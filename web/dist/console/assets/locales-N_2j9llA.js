@@ -1,0 +1,1 @@
+import{v as e}from"./i18n-BdJ-ESVi.js";var{t,list:n}=e();export{t as n,n as t};

@@ -1,1 +1,0 @@
-import{Ii as e,Li as t,Nr as n,Pr as r,ki as i}from"./first-DFMtEBYO.js";function a(a){let{id:o,role:s}=e().session.agent;return t(({current:e,rows:t,queues:c})=>{let l=t.get(a);return!l||l.deleted_at||e!==a||!i(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||r(l,o)||n(c,l)})}export{a as t};

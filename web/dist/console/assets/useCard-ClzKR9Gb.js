@@ -1,1 +1,0 @@
-import{_n as e,b as t}from"./first-DFMtEBYO.js";function n(n){let{value:r,error:i,refresh:a}=t(`card`,{contact:n});return{card:r??null,problem:i?e(i):``,missing:i?.code===`not_found`,again:a}}export{n as t};

@@ -1,1 +1,0 @@
-import{Li as e}from"./first-DFMtEBYO.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
