@@ -99,7 +99,8 @@ func (r *redaction) answersOfRecipients(erased *erasedText) (found []id.ID, _ er
 }
 
 // isRepeatedBy reports whether an e-mail repeats a whole message. Automatic messages and canned responses
-// are in many conversations, and count only if they have the customer's first name.
+// are in many conversations, and count only if they have the customer's first name. A short message counts only
+// in quoted lines, because anybody writes "Hello" or "Thank you".
 func (t *erasedText) isRepeatedBy(_ *conv.View, email *conv.Posted) bool {
 	return slices.ContainsFunc(t.messages, func(m event.Event) bool {
 		p := postedIn(&m)
@@ -108,7 +109,8 @@ func (t *erasedText) isRepeatedBy(_ *conv.View, email *conv.Posted) bool {
 			first, _, _ := strings.Cut(name, " ")
 			return quotation.Contains(p.Text, first)
 		})
-		return personal && quotation.Repeats(email, p.Text)
+		copied := quotation.IsLong(p.Text) && quotation.Repeats(email, p.Text)
+		return personal && (copied || quotation.Quotes(email, p.Text))
 	})
 }
 

@@ -224,3 +224,18 @@ func TestAnInterruptedErasureMasksTheRestOfAnAnswer(t *testing.T) {
 		}
 	})
 }
+
+func TestAShortMessageInOwnWordsIsNoQuotation(t *testing.T) {
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		r.take(r.mail(ann, helpdesk, "Hello", "Cc: "+inCopy), "")
+		erased := r.count(ann, 1)[0]
+		time.Sleep(time.Second)
+		r.take(r.mail(inCopy, helpdesk, "Hello"), "")
+		before := r.count(inCopy, 1)[0]
+		must[any](r, "erase", protocol.Erase{Conv: convID(erased)})
+		time.Sleep(time.Minute)
+		if after := r.count(inCopy, 1)[0]; after.Subject != erased.Subject || after.Seq != before.Seq {
+			t.Errorf("the erasure has changed the other ticket from %v to %v", before, after)
+		}
+	})
+}
