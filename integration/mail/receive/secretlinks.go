@@ -86,7 +86,8 @@ func nextBlock(text []byte) (n int, encoded bool) {
 // hideInBase64 is hideLinks for lines of Base64. The lines keep their lengths.
 func hideInBase64(block []byte, depth int, keys []centre.SecretKey) []byte {
 	content, _ := base64.StdEncoding.AppendDecode(nil, block) // what precedes an error is read
-	if content = hideLinks(content, depth, keys); content == nil {
+	content = hideLinks(content, depth, keys)
+	if content == nil {
 		return nil
 	}
 	encoded, block := base64.StdEncoding.AppendEncode(nil, content), bytes.Clone(block)
