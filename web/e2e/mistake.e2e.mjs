@@ -135,6 +135,7 @@ test('an undo by a colleague gives the draft back, and records that stay merged 
   await Lindiwe.call('merge_contacts', { contact: (await rowOf(his.conv)).contact, with: hers });
   await Lindiwe.call('merge_conversations', { conv, into: his.conv });
   await button(`Open #${his.number}`).click();
+  await marta.page.locator('.merged-source').waitFor(); // the source shows her next e-mail too, and has a field
   await annaMails('I have moved to Lindenweg 5.');
   await marta.line('Lindenweg').waitFor();
   await marta.box.fill('We will send them to Lindenweg.');
