@@ -152,6 +152,7 @@ func TestAnUndoRestoresAllThatAMergeHasChanged(t *testing.T) {
 				}
 				r.Pass(time.Duration(dice.IntN(3)) * time.Second)
 			}
+			r.Node.Connect(gatewaytest.Ana) // without a page, the connection ends when time passes
 			undone := Do[protocol.UnmergeOK](r.admin, "unmerge_conversation", protocol.OfConv{Conv: anna.conv})
 			if undone.StillMerged != nil {
 				t.Errorf("still merged: %v", undone.StillMerged)
