@@ -44,7 +44,8 @@ package() {
   install -D -m 644 deploy/prometheus/alerts.yaml deploy/grafana/parley.json -t "$root/usr/share/doc/parley/monitoring"
   install -D -m 644 deploy/nginx.conf deploy/Caddyfile -t "$root/usr/share/doc/parley/examples"
   mkdir -p "$root/etc/parley" "$root/DEBIAN"
-  sed 's|^data: .*|data: /var/lib/parley|' release/build/parley.yaml >"$root/etc/parley/parley.yaml"
+  # An upgrade replaces a file that was not edited. backup.keep would then remove backups of a destination in /etc/default/parley.
+  sed 's|^data: .*|data: /var/lib/parley|; s|^  keep: .*|  keep: 0|' release/build/parley.yaml >"$root/etc/parley/parley.yaml"
   install -m 755 -t "$root/DEBIAN" deploy/debian/{postinst,prerm,postrm}
   printf '/etc/parley/parley.yaml\n/etc/default/parley\n' >"$root/DEBIAN/conffiles"
   sed "s/VERSION/$v/; s/ARCHITECTURE/$1/; s/SIZE/$(du -sk "$root" | cut -f1)/" deploy/debian/control >"$root/DEBIAN/control"

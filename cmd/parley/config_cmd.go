@@ -22,11 +22,19 @@ type configInitCmd struct {
 	JSON bool   `name:"json" help:"Print one JSON object."`
 }
 
+// initialConfig returns the settings of a new file. The default of backup.keep has to remove nothing, because it also
+// applies to destinations that have backups already.
+func initialConfig() config.Config {
+	c := config.Default()
+	c.Backup.Keep = 30
+	return c
+}
+
 func (c *configInitCmd) Run(s streams) error {
 	if c.File == "-" {
-		return config.WriteFile(s.Out, config.Default())
+		return config.WriteFile(s.Out, initialConfig())
 	}
-	if err := createFile(c.File, func(w io.Writer) error { return config.WriteFile(w, config.Default()) }); err != nil {
+	if err := createFile(c.File, func(w io.Writer) error { return config.WriteFile(w, initialConfig()) }); err != nil {
 		return fmt.Errorf("config init: %w", err)
 	}
 	if c.JSON {
