@@ -16,7 +16,15 @@ import (
 // searchWithin bounds one search in backup.to.
 const searchWithin = 10 * time.Second
 
-// backupFinder searches backup.to. A call to a network file system may never return, so the finder does not
+// backupLocation returns the place that backup.to names, or the folder of the local backups if there are any, or "".
+func (n *Node) backupLocation() string {
+	if n.hasLocalBackups() {
+		return n.conf.LocalBackups()
+	}
+	return n.conf.Backup.Destination()
+}
+
+// backupFinder searches backupLocation. A call to a network file system may never return, so the finder does not
 // wait for a search that is late, and begins no other before that one has ended.
 type backupFinder struct {
 	node      *Node
@@ -28,7 +36,11 @@ func (f *backupFinder) find(
 	ctx context.Context, search func(context.Context, backup.Destination) (string, error),
 ) (string, error) {
 	n := f.node
-	silent := fmt.Errorf("%s does not answer within %s", n.conf.Backup.To, searchWithin)
+	location := n.backupLocation()
+	if location == "" {
+		return "", nil
+	}
+	silent := fmt.Errorf("%s does not answer within %s", location, searchWithin)
 	if f.searching.Swap(true) {
 		return "", silent
 	}
@@ -37,7 +49,7 @@ func (f *backupFinder) find(
 	var name string
 	done := make(chan error, 1)
 	go func() {
-		d, err := admin.OpenDestination(n.conf.Backup.To, n.conf.S3, n.opts.Network, cmp.Or(n.opts.FS, vfs.Default))
+		d, err := admin.OpenDestination(location, n.conf.S3, n.opts.Network, cmp.Or(n.opts.FS, vfs.Default))
 		if err == nil {
 			name, err = search(ctx, d)
 			d.Close()

@@ -14,6 +14,12 @@ import (
 
 // beginLog enters a log in the register before the shipper writes to it, and closes the others.
 func (s *backupSchedule) beginLog(ctx context.Context, log backup.LogName, since time.Time) error {
+	if !s.checked.Load() {
+		if err := s.opts.Recipients.Check(ctx, s.opts.To); err != nil {
+			return err
+		}
+		s.checked.Store(true)
+	}
 	s.begun.Lock()
 	defer s.begun.Unlock()
 	s.begun.log, s.begun.since = log, since

@@ -19,7 +19,9 @@ import (
 	"parley/engine/msg/era"
 	"parley/internal/backoff"
 	"parley/node/admin"
+	"parley/node/config"
 	"parley/node/keystore"
+	"parley/node/status"
 )
 
 // polling is how often the schedule looks for work.
@@ -43,6 +45,7 @@ type backupSchedule struct {
 	shipper  *backup.Shipper // nil without backup.continuous
 	done     time.Time       // the latest due time that has its backup
 	savedSeq uint64          // of the register when the list of erasures was last saved
+	checked  atomic.Bool     // the destination has passed Recipients.Check
 	failures sync.Map        // the error of each step that fails at present, by the step's message
 
 	begun struct { // the last call of beginLog
@@ -56,7 +59,7 @@ type backupSchedule struct {
 func (n *Node) startBackups(r prometheus.Registerer) error {
 	conf := n.conf.Backup
 	if n.peers == nil || n.opts.Ops == nil {
-		if conf.To != "" {
+		if conf.Destination() != "" {
 			n.log.Warn("backup.to has no effect: only the nodes of parley serve make backups")
 		}
 		return nil
@@ -69,21 +72,14 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	}
 	client := admin.Client{Addr: n.Addresses().OpsURL, Token: n.conf.OpsToken}
 	running.Go(func() { n.closeLogs(ctx, client) })
-	if conf.To == "" {
+	if conf.To == config.None {
 		return nil
 	}
-	recipients, err := backup.ParseRecipients(conf.Recipients)
+	s, err := n.newBackupSchedule(client)
 	if err != nil {
-		return fmt.Errorf("backup.recipients: %w", err)
+		return err
 	}
-	to, err := admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default}))
-	if err != nil {
-		return fmt.Errorf("backup.to: %w", err)
-	}
-	s := &backupSchedule{node: n, client: client, opts: admin.ChunkedOptions{
-		BackupOptions: admin.BackupOptions{Config: n.conf, To: to, Now: n.opts.Now},
-		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
-	}}
+	n.noteBackupSettings(s.opts)
 	n.checks.Note("schedule", s.note)
 	backups, lists, stopShipper := backupPoll, erasuresPoll, func() {}
 	if conf.Continuous {
@@ -97,9 +93,68 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	n.stopShipper = func() {
 		stopShipper()
 		s.saveLastErasures()
-		to.Close()
+		s.opts.To.Close()
 	}
 	return nil
+}
+
+// newBackupSchedule returns the schedule for backup.to, or for the local backups if that setting is empty.
+func (n *Node) newBackupSchedule(client admin.Client) (*backupSchedule, error) {
+	conf := n.conf.Backup
+	recipients, err := backup.ParseRecipients(conf.Recipients)
+	if err != nil {
+		return nil, fmt.Errorf("backup.recipients: %w", err)
+	}
+	s := &backupSchedule{node: n, client: client, opts: admin.ChunkedOptions{
+		BackupOptions: admin.BackupOptions{Config: n.conf, Now: n.opts.Now},
+		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
+	}}
+	fs := cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default})
+	if conf.To == "" {
+		n.keepLocally(&s.opts, fs)
+		return s, nil
+	}
+	if s.opts.To, err = admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, fs); err != nil {
+		return nil, fmt.Errorf("backup.to: %w", err)
+	}
+	return s, nil
+}
+
+// noteBackupSettings warns of settings that expose the backups, or let them grow without limit.
+func (n *Node) noteBackupSettings(o admin.ChunkedOptions) {
+	warn := func(name, text string) {
+		n.log.Warn(text)
+		n.checks.Note(name, func() string { return text })
+	}
+	if _, folder := o.To.(backup.Folder); !folder && !o.Recipients.Chosen() {
+		warn("encryption", "backup.to is in S3, but backup.recipients is empty. "+
+			"Backups contain all conversations and keys: set a public key of age, or the word none")
+	}
+	if n.conf.Backup.Continuous && o.Keep == 0 {
+		warn("retention", "the continuous backup grows without limit, and keeps erased data. Set backup.keep")
+	}
+}
+
+// backupInterval returns the time between two scheduled backups, or 0 if none are due at present.
+func (n *Node) backupInterval() time.Duration {
+	if n.conf.Backup.Destination() == "" && !n.localBackupsDue() {
+		return 0
+	}
+	return time.Duration(n.conf.Backup.Every)
+}
+
+// backupReport returns what the status needs to know about the backups of this node.
+func (n *Node) backupReport() status.BackupReport {
+	r := status.BackupReport{Interval: n.backupInterval(), NoDestination: n.conf.Backup.To == ""}
+	if n.backsUpLocally() {
+		r.LocalFolder = n.conf.LocalBackups()
+	}
+	if s := n.shipper.Load(); s != nil {
+		r.Continuous = true
+		r.Restorable = s.Restorable()
+		r.Age = s.Age()
+	}
+	return r
 }
 
 // runsSchedules reports whether this node makes the scheduled backups and tables.
@@ -138,6 +193,9 @@ func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(con
 		case errors.Is(err, backup.ErrLocked):
 			n.log.Info("the scheduled backup waits", "err", err, "retry_in", wait)
 		default:
+			if errors.Is(err, backup.ErrNoRoom) {
+				wait = noRoomRetry
+			}
 			n.log.Error(failure, "err", err, "retry_in", wait)
 			s.failures.Store(failure, err)
 		}
@@ -170,6 +228,9 @@ func (s *backupSchedule) needsBackup(ctx context.Context) (bool, error) {
 
 // backUp makes a backup if the destination has got none since the last time that one was due, or if the log needs one.
 func (s *backupSchedule) backUp(ctx context.Context) error {
+	if s.node.backupInterval() == 0 {
+		return nil
+	}
 	needed, err := s.needsBackup(ctx)
 	if err != nil {
 		return err
@@ -192,6 +253,8 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 	switch {
 	case errors.Is(err, admin.ErrNotDue):
 		n.log.Debug("the scheduled backup exists already", "due", due)
+	case err != nil && o.Automatic:
+		return fmt.Errorf("%w. Repair that, or set backup.to to another place or to none", err)
 	case err != nil:
 		return err
 	default:
@@ -210,6 +273,9 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 }
 
 func (s *backupSchedule) saveErasures(ctx context.Context) error {
+	if s.opts.Automatic && !s.node.hasLocalBackups() {
+		return nil
+	}
 	head, err := s.node.registerHead(ctx)
 	if err != nil || head.GetSeq() == s.savedSeq {
 		return nil // the register is unavailable only while its shard has no leader
@@ -251,9 +317,7 @@ func (n *Node) registerBackupMetrics(r prometheus.Registerer) {
 		}
 		return float64(last.Load() / 1000)
 	}))
-	interval := prometheus.NewGauge(prometheus.GaugeOpts{Name: "parley_backup_interval_seconds", Help: "Time between two scheduled backups; 0 without a schedule."})
-	if n.conf.Backup.To != "" {
-		interval.Set(time.Duration(n.conf.Backup.Every).Seconds())
-	}
-	r.MustRegister(interval)
+	r.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "parley_backup_interval_seconds", Help: "Time between two scheduled backups; 0 without a schedule.",
+	}, func() float64 { return n.backupInterval().Seconds() }))
 }

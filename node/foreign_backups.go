@@ -45,7 +45,7 @@ func (n *Node) watchForeignBackups(ctx context.Context, r prometheus.Registerer)
 		}
 		return 1
 	}))
-	if n.peers == nil || n.conf.Backup.To == "" {
+	if n.peers == nil || n.backupLocation() == "" {
 		return
 	}
 	n.checks.Note("backups", func() string { return *finding.Load() })
@@ -91,18 +91,22 @@ func (n *Node) searchForeignBackups(ctx context.Context, finder *backupFinder) (
 	found, err := finder.find(ctx, func(ctx context.Context, d backup.Destination) (string, error) {
 		return backup.NewestBefore(ctx, d, created, own)
 	})
+	place := "backup.to"
+	if n.conf.Backup.To == "" {
+		place = n.conf.LocalBackups()
+	}
 	switch {
 	case err != nil && backedUp: // the alerts on the age of the backups cover this
 		return "", errUnsettled
 	case err != nil:
-		return fmt.Sprintf("backup.to cannot be read, so it may have the backups of a lost centre: %v", err), nil
+		return fmt.Sprintf("%s cannot be read, so it may have the backups of a lost centre: %v", place, err), nil
 	case found == "":
 		return "", nil
 	}
-	return fmt.Sprintf("backup.to has backups of another centre, such as %s, from before this one was created at %s. "+
+	return fmt.Sprintf("%s has backups of another centre, such as %s, from before this one was created at %s. "+
 		"If that centre was lost, stop all nodes and run parley restore %s --until latest. "+
 		"Otherwise move those backups away, or give this centre its own backup.to",
-		found, created.UTC().Format(time.RFC3339), n.conf.Backup.To), nil
+		place, found, created.UTC().Format(time.RFC3339), n.backupLocation()), nil
 }
 
 // createdAt returns the time of the centre's first configuration, or of its first backup if that was earlier.

@@ -49,14 +49,7 @@ func (n *Node) report() status.Report {
 	r := status.Report{Node: n.replicas.NodeID(), Warnings: n.checks.Warnings(), Paused: n.Paused(), Unsent: n.actors.Unsent()}
 	delete(r.Warnings, versioningNote)
 	delete(r.Warnings, leadersNote) // the status counts them itself
-	if n.conf.Backup.To != "" {
-		r.Backup.Interval = time.Duration(n.conf.Backup.Every)
-	}
-	if s := n.shipper.Load(); s != nil {
-		r.Backup.Continuous = true
-		r.Backup.Restorable = s.Restorable()
-		r.Backup.Age = s.Age()
-	}
+	r.Backup = n.backupReport()
 	return r
 }
 

@@ -61,12 +61,14 @@ func (r Runner) startSelf(name string, env, args []string) (*child, error) {
 	if err != nil {
 		return nil, err
 	}
+	defaults := []string{"PARLEY_BACKUP_TO=none"} // the environment of a benchmark of backups replaces it
 	if args[0] == "serve" && r.Server != "" {
-		self = r.Server
+		self, defaults = r.Server, nil // release 0.6.0 refuses that word
 	}
 	c := &child{remove: func() error { return nil }, env: env, args: args}
 	p := exec.Command(self, args...)
-	p.Stderr, p.Env = r.Stderr, append(append(os.Environ(), "PARLEY_OPS_TOKEN="), env...) // the token of another cluster would lock the benchmark out
+	noToken := []string{"PARLEY_OPS_TOKEN="} // the token of another cluster would lock the benchmark out
+	p.Stderr, p.Env = r.Stderr, slices.Concat(defaults, os.Environ(), noToken, env)
 	out, err := p.StdoutPipe()
 	if err == nil {
 		c.Child, err = measure.StartChild(name, p)

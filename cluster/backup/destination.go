@@ -41,7 +41,13 @@ type Folder struct {
 	// HideUnfinished lets the names of unfinished files begin with a dot. Programs that read a whole
 	// folder, such as Spark, then skip what a killed writer has left.
 	HideUnfinished bool
+	// KeepFree is the disk space in bytes that the chunks of incremental backups must leave free. It does not apply
+	// to the few small files, without which a failed backup could not be removed.
+	KeepFree uint64
 }
+
+// ErrNoRoom is returned for a chunk that would leave less than Folder.KeepFree on the disk.
+var ErrNoRoom = errors.New("the disk has no room for the backup")
 
 func (f Folder) String() string { return f.Dir }
 
@@ -64,6 +70,9 @@ func (f Folder) Put(ctx context.Context, key string, data []byte) error {
 	if err := f.makeDir(f.FS.PathDir(name)); err != nil {
 		return err
 	}
+	if err := f.checkRoom(key, len(data)); err != nil {
+		return err
+	}
 	part := fmt.Sprintf("%s.%d-%d%s", name, os.Getpid(), temporaries.Add(1), partSuffix)
 	if f.HideUnfinished {
 		part = f.FS.PathJoin(f.FS.PathDir(part), "."+f.FS.PathBase(part))
@@ -80,6 +89,21 @@ func (f Folder) Put(ctx context.Context, key string, data []byte) error {
 		return errors.Join(fmt.Errorf("backup: write %s: %w", name, err), f.FS.Remove(part))
 	}
 	return syncDir(f.FS, f.FS.PathDir(name))
+}
+
+// checkRoom returns ErrNoRoom if a file is a shared chunk that does not fit.
+func (f Folder) checkRoom(key string, size int) error {
+	if f.KeepFree == 0 || !strings.HasPrefix(key, chunksName+"/") {
+		return nil
+	}
+	usage, err := f.FS.GetDiskUsage(f.Dir)
+	if err != nil {
+		return fmt.Errorf("backup: free space of %s: %w", f.Dir, err)
+	}
+	if usage.AvailBytes < f.KeepFree+uint64(size) {
+		return fmt.Errorf("%w, which must leave %d MiB free in %s", ErrNoRoom, f.KeepFree>>20, f.Dir)
+	}
+	return nil
 }
 
 // makeDir creates a folder and its parents, and syncs their names.

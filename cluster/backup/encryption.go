@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -17,15 +18,27 @@ var (
 	ErrWrongKey = errors.New("backup: wrong key")
 )
 
+// ErrNoRecipients is returned for a new destination in S3 if nobody has chosen whether its backups are encrypted.
+var ErrNoRecipients = errors.New("a new destination in S3 needs recipients, " +
+	"because a backup contains all conversations and keys")
+
 // Recipients are the public keys to which a backup is encrypted. With the zero value it is not encrypted.
 type Recipients struct {
 	texts []string // sorted
 	keys  []age.Recipient
+	none  bool // the operator has chosen backups without encryption
 }
 
+// Chosen reports whether the operator has named recipients, or has declined encryption with the word none.
+func (r Recipients) Chosen() bool { return r.none || len(r.keys) > 0 }
+
 // ParseRecipients parses public keys of age. Each text may have several, separated by spaces or commas.
+// The word none stands for no key, and cannot be combined with keys.
 func ParseRecipients(texts ...string) (Recipients, error) {
 	all := strings.Fields(strings.ReplaceAll(strings.Join(texts, " "), ",", " "))
+	if slices.Equal(all, []string{"none"}) {
+		return Recipients{none: true}, nil
+	}
 	slices.Sort(all)
 	r := Recipients{texts: slices.Compact(all)}
 	for _, text := range r.texts {
@@ -40,6 +53,25 @@ func ParseRecipients(texts ...string) (Recipients, error) {
 		return Recipients{}, fmt.Errorf("the recipients cannot be used together: %w", err)
 	}
 	return r, nil
+}
+
+// Check returns ErrNoRecipients unless the recipients are chosen, the destination is a folder, or the destination has
+// an unencrypted backup already. The last case lets existing backups go on. Other errors: those of the destination.
+func (r Recipients) Check(ctx context.Context, d Destination) error {
+	if _, folder := d.(Folder); folder || r.Chosen() {
+		return nil
+	}
+	all, err := readAll(ctx, d)
+	if err != nil {
+		return err
+	}
+	unencrypted := func(e Entry) bool {
+		return e.Manifest != nil && (e.Manifest.Chunked == nil || !e.Manifest.Chunked.Encrypted)
+	}
+	if !slices.ContainsFunc(all, unencrypted) {
+		return ErrNoRecipients
+	}
+	return nil
 }
 
 func (r Recipients) encrypt(plain []byte) ([]byte, error) {

@@ -15,6 +15,9 @@ type Retention struct {
 	Keep    int    // the number of finished backups that stay; 0: all
 	Newest  string // the backup that was just made, which stays also if a clock was set back; may be empty
 
+	// OnlyAutomatic restricts the removal to backups of ChunkWriter.MarkAutomatic. Others do not count for Keep.
+	OnlyAutomatic bool
+
 	// Known reports whether the cluster remembers a backup; nil: it remembers all. Other finished ones stay, because a cluster that has lost
 	// all its data is created again with the same id.
 	Known func(name string) bool
@@ -49,6 +52,8 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 			kept = append(kept, e)
 		case e.State == Part:
 			unwanted = append(unwanted, e.Name)
+		case r.OnlyAutomatic && !l.isAutomatic(ctx, e.Name):
+			kept = append(kept, e)
 		case r.Known != nil && !r.Known(e.Name):
 			kept = append(kept, e)
 		case r.Keep == 0 || remaining > 0 || logs.isBase(e.Name):
@@ -76,6 +81,21 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 		removed = append(removed, name)
 	}
 	return removed, logs.prune(ctx, kept)
+}
+
+// automaticName is the file in the folder of a backup that a node has made without being asked.
+const automaticName = "AUTOMATIC"
+
+// MarkAutomatic marks the backup that was begun as one that Retention.OnlyAutomatic may remove.
+func (w *ChunkWriter) MarkAutomatic() error {
+	const text = "A node has made this backup by itself, and removes it later unless this file is removed.\n"
+	return w.lock.d.Put(w.ctx, w.name+"/"+automaticName, []byte(text))
+}
+
+// isAutomatic reports whether a backup certainly has the mark of MarkAutomatic.
+func (l *Lock) isAutomatic(ctx context.Context, name string) bool {
+	_, err := l.d.Get(ctx, name+"/"+automaticName)
+	return err == nil
 }
 
 func (l *Lock) remove(ctx context.Context, key string) error {

@@ -18,7 +18,7 @@ import (
 type backupCreateCmd struct {
 	opsClient
 	To          string   `help:"Folder or s3://BUCKET/PREFIX in which to create the backup. Each backup is a new folder there." required:"" placeholder:"DEST"`
-	Recipient   []string `help:"Encrypt the backup to this public key of age (age1…). May be repeated." sep:"none" placeholder:"KEY"`
+	Recipient   []string `help:"Encrypt the backup to this public key of age (age1…). May be repeated. A new destination in S3 needs a key, or the word none." sep:"none" placeholder:"KEY"`
 	Incremental bool     `help:"Write only what earlier incremental backups in the destination do not have."`
 	Keep        *int     `help:"Then remove all but the newest N backups of this cluster from the destination, and report them as destroyed." placeholder:"N"`
 	Data        *string  `help:"Data folder of the node, which contains the keys." placeholder:"DIR"`
@@ -73,7 +73,16 @@ func (c *backupCreateCmd) create(ctx context.Context, o admin.BackupOptions) (ma
 	if chunked.Recipients, err = backup.ParseRecipients(c.Recipient...); err != nil {
 		return made, fmt.Errorf("--recipient: %w", err)
 	}
-	return c.client().CreateChunkedBackup(ctx, chunked)
+	made, err = c.client().CreateChunkedBackup(ctx, chunked)
+	const remedy = "Give a public key of age with --recipient, or --recipient none for a backup without encryption"
+	_, folder := o.To.(backup.Folder)
+	switch {
+	case errors.Is(err, backup.ErrNoRecipients):
+		err = fmt.Errorf("%w. %s", err, remedy)
+	case err == nil && !folder && !chunked.Recipients.Chosen():
+		made.Warning = errors.Join(made.Warning, errors.New("the backup is not encrypted. "+remedy))
+	}
+	return made, err
 }
 
 func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destination, made admin.CreatedBackup) error {

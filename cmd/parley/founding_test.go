@@ -65,7 +65,7 @@ func newBackedUpSite(t *testing.T, names ...string) *backedUpSite {
 // useS3 makes backup.to a bucket in place of a folder.
 func (s *backedUpSite) useS3() {
 	s.backups = "s3://backups/site/backups"
-	s.config = configFile(s.t, fmt.Sprintf("s3: {endpoint: %q, access_key: %q, secret_key: %q}",
+	s.config = configFile(s.t, fmt.Sprintf("backup: {recipients: none}\ns3: {endpoint: %q, access_key: %q, secret_key: %q}",
 		startFakeS3(s.t), seaweedtest.AccessKey, seaweedtest.SecretKey))
 }
 

@@ -194,6 +194,7 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 	cmd := exec.Command(program, args...)
 	cmd.Env = append(cmd.Environ(), "PARLEY_OPS_TOKEN=") // the token of another cluster would lock the demo out
 	cmd.Env = append(cmd.Env, "PARLEY_PUBLIC_URL=")      // each node has its own address
+	cmd.Env = append(cmd.Env, "PARLEY_BACKUP_TO=none", "PARLEY_BACKUP_CONTINUOUS=false")
 	cmd.Stderr = c.stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {

@@ -19,7 +19,8 @@ type ChunkedOptions struct {
 	Rand        io.Reader
 	Recipients  backup.Recipients
 	Incremental bool
-	Keep        int // as in backup.Retention
+	Keep        int  // as in backup.Retention
+	Automatic   bool // nobody has asked for the backup, so Keep removes only other backups of that kind
 
 	// Due is asked while the destination is locked, with the backups that the cluster knows. nil: a backup is always made.
 	Due func(known []BackupRecord) bool
@@ -42,11 +43,14 @@ type chunkedRun struct {
 // CreateChunkedBackup backs up the cluster of the node as chunks, and then prunes the destination. After an error it removes what it
 // has written, if it can. After an interruption that stays, and the next backup uses or removes it.
 //
-// Errors: ErrNotDue, backup.ErrLocked, and those of the node and the destination.
+// Errors: ErrNotDue, backup.ErrLocked, backup.ErrNoRecipients, and those of the node and the destination.
 func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made CreatedBackup, err error) {
 	r := &chunkedRun{backupDownload: backupDownload{c, o.BackupOptions}, opts: o}
 	if r.hasNothingToDo(ctx) {
 		return made, ErrNotDue
+	}
+	if err := o.Recipients.Check(ctx, o.To); err != nil {
+		return made, err
 	}
 	keysDir, gossip, err := keystore.FindGossip(o.Config)
 	if err != nil {
@@ -84,7 +88,7 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 			return remembered
 		}
 	}
-	retention.Keep, retention.Newest = o.Keep, made.Name
+	retention.Keep, retention.Newest, retention.OnlyAutomatic = o.Keep, made.Name, o.Automatic
 	if retention.Logs, made.PruneErr = r.logRegister(ctx, o.To); made.PruneErr == nil {
 		made.Removed, made.PruneErr = r.lock.Prune(ctx, retention)
 	}
@@ -136,6 +140,9 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 	}
 	made.Name = backup.Name(named, at.Cluster)
 	err = w.Begin(named, at.Cluster)
+	if err == nil && r.opts.Automatic {
+		err = w.MarkAutomatic()
+	}
 	if err == nil && anchor != nil {
 		anchor.At = at.At
 		err = w.Anchor(*anchor)

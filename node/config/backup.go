@@ -29,13 +29,37 @@ type Attachments struct {
 
 // Backup configures the backups that the cluster makes by itself. All nodes need the same values.
 type Backup struct {
-	To          string   `yaml:"to" path:"" doc:"Destination of scheduled backups: s3://BUCKET/PREFIX, or the full path of a folder that all nodes share; empty: none are made."`
+	To          string   `yaml:"to" path:"" doc:"Destination of scheduled backups: s3://BUCKET/PREFIX, or the full path of a folder that all nodes share. none: no backups are made. Empty: a single node keeps seven backups beside its data, in the folder DATA-backups, and a cluster makes none."`
 	Every       Duration `yaml:"every" range:"5m..720h" doc:"Time between two scheduled backups."`
 	At          string   `yaml:"at" doc:"Time of day in UTC from which backup.every is counted, such as 03:30."`
-	Keep        int      `yaml:"keep" range:"0..365" doc:"Number of this cluster's backups that stay in the destination; older ones are removed. 0: none is removed."`
-	Recipients  string   `yaml:"recipients" doc:"Public keys of age (age1…) to which scheduled backups are encrypted, separated by spaces; empty: they are not encrypted."`
+	Keep        int      `yaml:"keep" range:"0..365" doc:"Number of this cluster's backups that stay in backup.to; older ones are removed. 0: none is removed."`
+	Recipients  string   `yaml:"recipients" doc:"Public keys of age (age1…) to which scheduled backups are encrypted, separated by spaces. none: they are not encrypted. Empty: like none, but a new destination in S3 is refused."`
 	Incremental bool     `yaml:"incremental" doc:"true: a scheduled backup writes only what the destination does not have yet."`
 	Continuous  bool     `yaml:"continuous" doc:"true: between the scheduled backups, all changes are written to backup.to within 5 seconds, so that parley restore --until can return to any moment."`
+}
+
+// None is the value of Backup.To and Backup.Recipients with which an operator declines backups or their encryption.
+const None = "none"
+
+// Destination returns the place that To names, or "" if To is empty or None.
+func (b Backup) Destination() string {
+	if b.To == None {
+		return ""
+	}
+	return b.To
+}
+
+// Encrypted reports whether Recipients names a key.
+func (b Backup) Encrypted() bool { return b.Recipients != "" && b.Recipients != None }
+
+// LocalBackups returns the folder beside the data folder in which a single node keeps its backups while Backup.To
+// is empty.
+func (c Config) LocalBackups() string {
+	data, err := filepath.Abs(c.Data)
+	if err != nil { // the working directory is gone
+		data = filepath.Clean(c.Data)
+	}
+	return data + "-backups"
 }
 
 // timeOfDay is the layout of Backup.At and Tables.At.
@@ -71,16 +95,18 @@ func (a Attachments) validate(add func(key, format string, args ...any)) {
 }
 
 func (b Backup) validate(add func(key, format string, args ...any)) {
-	if b.To != "" && !strings.HasPrefix(b.To, "s3://") && !filepath.IsAbs(b.To) {
-		add("backup.to", "%q is neither s3://BUCKET/PREFIX nor the full path of a folder", b.To)
+	to := b.Destination()
+	if to != "" && !strings.HasPrefix(to, "s3://") && !filepath.IsAbs(to) {
+		add("backup.to", "%q is neither s3://BUCKET/PREFIX, nor the full path of a folder, nor the word none", to)
 	}
-	if b.Continuous && b.To == "" {
+	if b.Continuous && to == "" {
 		add("backup.continuous", "is true, but backup.to names no destination")
 	}
 	if _, err := time.Parse(timeOfDay, b.At); err != nil {
 		add("backup.at", "%q is not a time of day such as 03:30", b.At)
 	}
-	if keys := strings.Fields(strings.ReplaceAll(b.Recipients, ",", " ")); len(keys) > 0 {
+	keys := strings.Fields(strings.ReplaceAll(b.Recipients, ",", " "))
+	if len(keys) > 0 && b.Encrypted() {
 		//lint:ignore SA1019 the replacement refuses the X25519 keys of existing settings
 		if _, err := age.ParseRecipients(strings.NewReader(strings.Join(keys, "\n"))); err != nil { // the value may be a private key
 			add("backup.recipients", "has something that is not a public key of age: give the age1… that age-keygen prints")

@@ -26,6 +26,18 @@ func TestLastDue(t *testing.T) {
 	}
 }
 
+func TestBackupsAndTheirEncryptionCanBeDeclined(t *testing.T) {
+	env := map[string]string{"PARLEY_BACKUP_TO": "none", "PARLEY_BACKUP_RECIPIENTS": "none"}
+	l, err := config.Load(config.Sources{Environ: env})
+	if err != nil || l.Backup.Destination() != "" || l.Backup.Encrypted() {
+		t.Errorf("%+v, %v", l.Backup, err)
+	}
+	env["PARLEY_BACKUP_CONTINUOUS"] = "true"
+	if _, err := config.Load(config.Sources{Environ: env}); err == nil {
+		t.Error("a continuous backup needs no destination")
+	}
+}
+
 func TestBackupSettings(t *testing.T) {
 	l, err := config.Load(config.Sources{
 		FileName: "parley.yaml", File: []byte("s3:\n  path_style: true\nbackup:\n  to: s3://bucket\n  at: 03:30\n"),

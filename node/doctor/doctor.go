@@ -65,6 +65,7 @@ func Examine(ctx context.Context, c config.Config, now func() time.Time) []Findi
 		examineKeys(c, now()),
 		examineClock(dir, now()),
 		examineFiles(c.Limits.Connections),
+		examineBackups(c),
 	)
 	findings = append(findings, examineNetwork(ctx, c, services)...)
 	if empty, _ := datadir.Empty(c.Data); !running && !empty && folder.Status == OK {

@@ -21,6 +21,7 @@ type Probes struct {
 	now     func() time.Time
 	started chan struct{}
 	next    http.Handler // set before started is closed
+	since   time.Time    // when started was closed
 	mu      struct {
 		sync.Mutex
 		ready bool
@@ -35,8 +36,16 @@ func NewProbes(checks *Checks, now func() time.Time) *Probes {
 
 // Started sets the handler of all other requests. It must be called once.
 func (p *Probes) Started(next http.Handler) {
-	p.next = next
+	p.next, p.since = next, p.now()
 	close(p.started)
+}
+
+// Uptime returns how long the node has served clients, which is 0 while it starts.
+func (p *Probes) Uptime() time.Duration {
+	if !p.hasStarted() {
+		return 0
+	}
+	return p.now().Sub(p.since)
 }
 
 // ServeHTTP implements http.Handler.

@@ -3,6 +3,8 @@ package status
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 )
 
@@ -13,6 +15,9 @@ const behindAfter = time.Minute
 type BackupReport struct {
 	Interval   time.Duration `json:"interval,omitempty"` // of the schedule; 0: there is none
 	Continuous bool          `json:"continuous,omitempty"`
+
+	NoDestination bool   `json:"no_destination,omitempty"` // backup.to is empty
+	LocalFolder   string `json:"local_folder,omitempty"`   // of the backups of a single node without a destination
 
 	// Age is that of the newest moment in the continuous backup. Unless Restorable is set, the node has
 	// not learnt of one, and Age is the time since its start.
@@ -30,6 +35,9 @@ type Backup struct {
 	LastFullAt      time.Time `json:"last_full_at,omitzero"`
 	Unknown         bool      `json:"unknown,omitempty"` // the list of full backups could not be read
 
+	// LocalFolder is set if the only backups are those that a single node keeps beside its data.
+	LocalFolder string `json:"local_folder,omitempty"`
+
 	behind time.Duration // of the continuous backup, at least
 }
 
@@ -46,6 +54,7 @@ func combineBackup(in Input) Backup {
 		b.IntervalSeconds = max(b.IntervalSeconds, seconds(r.Backup.Interval))
 		b.Continuous = b.Continuous || r.Backup.Continuous
 		b.behind = max(b.behind, r.Backup.Age)
+		b.LocalFolder = cmp.Or(b.LocalFolder, r.Backup.LocalFolder)
 		if r.Backup.Restorable {
 			restorable(r.Backup.Age)
 		}
@@ -59,8 +68,31 @@ func combineBackup(in Input) Backup {
 	return b
 }
 
-// problem returns what is wrong with the backups, or "". Having none is a choice, and no problem. The
-// limits for full backups are those of the alert ParleyBackupTooOld.
+// kindNoBackup is the kind of problem of a cluster that has no destination for backups.
+const kindNoBackup = "no-backup"
+
+// missingDestination returns the problem of a cluster with nodes whose backup.to is empty. One such node is enough,
+// because any node may come to run the schedule.
+func missingDestination(in Input) []Problem {
+	var names []string
+	for _, n := range in.Cluster.Nodes {
+		lacks := func(r Report) bool { return r.Node == n.ID && r.Backup.NoDestination && r.Backup.LocalFolder == "" }
+		if slices.ContainsFunc(in.Reports, lacks) {
+			names = append(names, n.Name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []Problem{{
+		Kind: kindNoBackup, Nodes: names,
+		Summary: "the cluster has no destination for backups: set backup.to on " + strings.Join(names, ", "),
+		Details: []string{"Replicas do not replace a backup. With backup.to: none, the cluster makes no backups."},
+	}}
+}
+
+// problem returns what is wrong with the backups, or "". The limits for full backups are those of the alert
+// ParleyBackupTooOld.
 func (b *Backup) problem(now time.Time, allLed bool) string {
 	limit := 2 * duration(b.IntervalSeconds)
 	limit = cmp.Or(limit, 48*time.Hour)
@@ -80,6 +112,18 @@ func (b *Backup) problem(now time.Time, allLed bool) string {
 }
 
 func (b *Backup) text() string {
+	if b.LocalFolder == "" {
+		return b.restorableText()
+	}
+	local := "the node keeps its backups in " + b.LocalFolder
+	if b.IntervalSeconds == 0 {
+		local += ", and makes them once it has run for 15 minutes"
+	}
+	return fmt.Sprintf("%s\nno backup leaves this machine until backup.to names another place: %s",
+		b.restorableText(), local)
+}
+
+func (b *Backup) restorableText() string {
 	switch {
 	case b.RestorableAgeSeconds == nil && b.Unknown:
 		return "unknown, because the shard that lists the backups does not answer"

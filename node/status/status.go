@@ -69,6 +69,7 @@ func Combine(in Input) Status {
 	if why := s.Backup.problem(in.Now, s.Led == s.Shards); why != "" && !s.Paused { // a paused centre makes no backups
 		s.Problems = append(s.Problems, Problem{Kind: kindBackup, Summary: why})
 	}
+	s.Problems = append(s.Problems, missingDestination(in)...)
 	s.Problems = append(s.Problems, nodeProblems(&s.Status, in.Reports)...)
 	s.NeedsAttention = new(len(s.Problems) > 0)
 	return s

@@ -161,7 +161,7 @@ func image(program, version string, at time.Time, goos, arch string) (v1.Image, 
 		User:         fmt.Sprint(user, ":", user),
 		Env:          []string{"PATH=/", "PARLEY_DATA=/data", "PARLEY_BIND=0.0.0.0"},
 		ExposedPorts: map[string]struct{}{"8080/tcp": {}},
-		Volumes:      map[string]struct{}{"/data": {}},
+		Volumes:      map[string]struct{}{"/data": {}, "/data-backups": {}},
 		StopSignal:   "SIGTERM",
 		Labels: map[string]string{
 			"org.opencontainers.image.title": "parley", "org.opencontainers.image.version": version, "org.opencontainers.image.licenses": "Apache-2.0",
@@ -170,7 +170,7 @@ func image(program, version string, at time.Time, goos, arch string) (v1.Image, 
 	return mutate.ConfigFile(img, file)
 }
 
-// files is the root of the image: the program, folders for data and temporary files, and nothing else.
+// files is the root of the image: the program, folders for data, backups and temporary files, and nothing else.
 func files(program string, at time.Time) ([]byte, error) {
 	code, err := os.ReadFile(program)
 	if err != nil {
@@ -180,6 +180,7 @@ func files(program string, at time.Time) ([]byte, error) {
 	w := tar.NewWriter(&b)
 	for _, h := range []*tar.Header{
 		{Name: "data/", Typeflag: tar.TypeDir, Mode: 0o700, Uid: user, Gid: user},
+		{Name: "data-backups/", Typeflag: tar.TypeDir, Mode: 0o700, Uid: user, Gid: user},
 		{Name: "tmp/", Typeflag: tar.TypeDir, Mode: 0o1777},
 		{Name: "parley", Typeflag: tar.TypeReg, Mode: 0o755, Size: int64(len(code))},
 	} {

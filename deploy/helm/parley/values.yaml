@@ -33,8 +33,10 @@ config:
   # attachments:
   #   store: s3://acme-attachments/parley
   # Backups in such a store, as in docs/operate/backup.md. With continuous, the loss of all volumes costs seconds of work instead of a day.
+  # Until backup.to is set, or is none, the status of a cluster needs attention, and a single pod keeps backups on its own volume.
   # backup:
   #   to: s3://acme-backups/parley
+  #   keep: 30
   #   continuous: true
   #   recipients: age1…
   # s3:

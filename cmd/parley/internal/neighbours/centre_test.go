@@ -87,6 +87,7 @@ func (c *centre) launch(m *member, env ...string) string {
 		"--ops-port", m.ports[0], "--gossip-port", m.ports[1])
 	m.process.Env = append([]string{
 		"HOME=" + c.dir, "PARLEY_PEERS_KEYS=" + c.path("keys"), "PARLEY_OUTGOING_ALLOW=127.0.0.1",
+		"PARLEY_BACKUP_TO=none", "PARLEY_BACKUP_KEEP=30",
 	}, env...)
 	out, err := os.CreateTemp(c.dir, "out")
 	must(c.t, err)
@@ -115,6 +116,7 @@ func (c *centre) embed(change func(*parley.Options)) *parley.Node {
 	conf.Data, conf.Name, conf.Shards, conf.Outgoing.Allow = c.path(m.name), m.name, 2, "127.0.0.1"
 	conf.Peers.Keys, conf.Peers.Bind, conf.Peers.Advertise = c.path("keys"), m.host, m.host
 	conf.Peers.GossipPort, conf.Peers.LinkPort = 0, 0
+	conf.Backup.To = config.None
 	log, err := os.Create(c.path(m.name + ".log"))
 	must(c.t, err)
 	o := parley.Options{
