@@ -34,3 +34,20 @@ func (n *Node) Panics(shard uint16, failed func(error)) {
 func PassConfig(c *centre.Config) (*centre.Config, error) {
 	return decodeConfig(encodeConfig(c), &centre.Config{})
 }
+
+// PanicsWhileItEnds makes the actor of a shard panic in a message during which it is told to stop. It returns a function
+// that asks this actor a question.
+func (n *Node) PanicsWhileItEnds(shard uint16) (ask func() error) {
+	l := n.shards[shard].Load()
+	l.RetryEffect(id.Ref{}, 0, func(_ bool, err error) {
+		if err == nil {
+			l.End()
+			panic("the answer")
+		}
+	})
+	return func() error {
+		answer := make(chan error, 1)
+		l.RetryEffect(id.Ref{}, 0, func(_ bool, err error) { answer <- err })
+		return <-answer
+	}
+}

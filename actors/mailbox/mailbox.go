@@ -3,7 +3,9 @@
 package mailbox
 
 import (
+	"fmt"
 	"runtime"
+	"runtime/debug"
 	"sync"
 	"sync/atomic"
 
@@ -167,7 +169,7 @@ func (m *Mailbox) next() (message any, system, ok bool) {
 func (m *Mailbox) handle(message any, system bool) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			m.invoker.EscalateFailure(reason, message)
+			m.invoker.EscalateFailure(&failure{reason, string(debug.Stack())}, message)
 			if a, ok := message.(Awaited); ok {
 				a.Interrupted()
 			}
@@ -185,6 +187,21 @@ func (m *Mailbox) handle(message any, system bool) {
 			m.invoker.InvokeUserMessage(message)
 		}
 	}
+}
+
+// failure is the reason that a supervisor gets for a panic. It has the stack, which is gone after the recovery.
+type failure struct {
+	cause any
+	stack string
+}
+
+// PanicAttrs returns the attributes with which a supervisor logs the reason of a failure: err and stack.
+func PanicAttrs(reason any) []any {
+	f, ok := reason.(*failure)
+	if !ok {
+		return []any{"err", fmt.Sprint(reason)}
+	}
+	return []any{"err", fmt.Sprint(f.cause), "stack", f.stack}
 }
 
 func (m *Mailbox) suspend(on bool) {

@@ -107,10 +107,7 @@ func (s *shardActor) Receive(ctx actor.Context) {
 	case *subscribe:
 		s.publisher.subscribe(m.target, m.sub)
 	case *actor.Started:
-		s.lease.pid.Store(ctx.Self())
-		if s.lease.begun.Load() {
-			s.start()
-		}
+		s.started()
 	case *actor.Terminated:
 		s.ended(m.Who)
 	case *actor.Restarting:
@@ -119,6 +116,7 @@ func (s *shardActor) Receive(ctx actor.Context) {
 	case *actor.Stopping:
 		s.stopping = true
 	case *actor.Stopped:
+		s.lease.host.byActor.Delete(ctx.Self().Id)
 		s.box.Stop()
 		s.finish(actors.ErrNotHere)
 	}

@@ -130,6 +130,6 @@ type ending struct{ host *Host }
 func (e ending) HandleFailure(_ *actor.ActorSystem, s actor.Supervisor, child *actor.PID, _ *actor.RestartStatistics, reason, _ any) {
 	r, _ := refOf(child)
 	e.host.Metrics.restarted(r.Kind)
-	e.host.Log.Error("an entity's actor has failed", "actor", child.Id, "err", reason)
+	e.host.Log.With(mailbox.PanicAttrs(reason)...).Error("an entity's actor has failed", "actor", child.Id)
 	s.StopChildren(child)
 }

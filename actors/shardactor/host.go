@@ -1,6 +1,7 @@
 package shardactor
 
 import (
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -61,6 +62,8 @@ type Host struct {
 
 	led           atomic.Int64 // number of shards that this node leads
 	interruptions interruptions
+
+	byActor sync.Map // the *Shard of each running actor, by the id of the actor
 }
 
 // count adds to the number of entities in memory.

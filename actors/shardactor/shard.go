@@ -24,7 +24,8 @@ type Shard struct {
 	host *Host
 	pid  atomic.Pointer[actor.PID] // set by Lead and by the actor itself, whichever is first
 
-	first firstBatches
+	first  firstBatches
+	panics panicHistory // used only on the goroutine of the actor
 
 	box      *mailbox.Mailbox
 	commands prometheus.Counter
@@ -46,13 +47,11 @@ func Lead(h *Host, led journal.Leadership) *Shard {
 	l.Lease = entityactor.NewLease(h.Host, l, led)
 	props := actor.PropsFromProducer(func() actor.Actor { return newShardActor(l, l.box) },
 		actor.WithMailbox(func() actor.Mailbox { return l.box }),
-		actor.WithGuardian(restarting),
+		actor.WithGuardian(restarting{h}),
 		actor.WithSupervisor(ending{h}))
 	l.pid.Store(h.System.Root.Spawn(props))
 	return l
 }
-
-var restarting = actor.NewRestartingStrategy()
 
 // Begin makes the actor read the log. The node must already route calls to the shard, because the actor may send calls to its own
 // shard.
