@@ -13,6 +13,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/routing"
+	"parley/engine/synthetic"
 )
 
 var (
@@ -80,7 +81,7 @@ func (m *queueMetrics) Collect(to chan<- prometheus.Metric) {
 		for queue, stats := range queues {
 			q := config.Queue(queue)
 			retired := q.GetArchived() && stats.Live.Count+stats.Tickets.Count == 0
-			if q != nil && !retired {
+			if q != nil && !retired && queue != synthetic.ProbeQueue {
 				collectQueue(to, labels[queue], stats, now)
 			}
 		}

@@ -14,7 +14,7 @@ import (
 
 // remoteFlags are the flags of the scenarios that can measure a running cluster.
 type remoteFlags struct {
-	URL   []string `help:"Gateways of a running cluster, or its load balancer, separated by commas. The closed conversations of the run remain in its reports. Default: start a temporary one." placeholder:"URL"`
+	URL   []string `help:"Gateways of a running cluster, or its load balancer, separated by commas. The run counts in none of its reports. Default: start a temporary one." placeholder:"URL"`
 	Token string   `help:"API key or session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
 }
 

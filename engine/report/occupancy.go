@@ -88,7 +88,7 @@ func (t *Table) groupsOf(agent id.ID) (keys []string) {
 	q, config := t.query, t.scope.Config
 	_, member := config.Serves(agent, id.FromBytes(q.Queue))
 	switch {
-	case len(q.Queue) > 0 && !(member && t.seen(id.FromBytes(q.Queue))), !t.selects(agent):
+	case len(q.Queue) > 0 && !(member && t.seen(id.FromBytes(q.Queue))), !t.selects(agent), agent.OfLoadTest():
 		return nil
 	case q.By == By_AGENT:
 		return []string{id.Format(id.Agent, agent)}

@@ -100,6 +100,8 @@ func (s *selector) decideSeen(code int64) int32 { return passIf(s.table.scope.Se
 func (s *selector) decideQueue(code int64) int32 {
 	q, queue := s.table.query, s.queueOf(code)
 	switch {
+	case queue.OfLoadTest():
+		return dropped
 	case len(q.Queue) > 0 && id.FromBytes(q.Queue) != queue, !q.ofAgents() && s.seen.on(code) == dropped:
 		return dropped
 	case q.By == By_QUEUE:

@@ -11,6 +11,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
 	"parley/engine/queue"
+	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 	"parley/service/wire"
@@ -44,9 +45,12 @@ func (l *boardQueue) changedAfter(round uint64, form QueuesForm) bool {
 }
 
 // listQueues finds the queues that have a row, and reports whether they are others than before. An archived queue has one only while
-// conversations wait in it.
+// conversations wait in it, and the queue of the probe never.
 func (s *boardState) listQueues() (changed bool) {
 	listed := slices.DeleteFunc(slices.Clone(s.queueIDs), func(q id.ID) bool {
+		if q == synthetic.ProbeQueue {
+			return true
+		}
 		if !s.config.Queue(q).Archived {
 			return false
 		}

@@ -15,6 +15,7 @@ import (
 	"parley/engine/facts"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/synthetic"
 	"parley/internal/cpushare"
 )
 
@@ -222,7 +223,8 @@ func (p *page) add(ctx context.Context, v *journal.View, conversation id.Ref) er
 		}
 	}
 	c := b.Conversation(conversation.ID)
-	if c.View.StartedAt != 0 { // an entity may have refused all its commands
+	started := c.View.StartedAt != 0 // an entity may have refused all its commands
+	if started && !synthetic.Is(c.View.Inbox) {
 		p.answer.Conversations = append(p.answer.Conversations, c)
 		p.bytes += c.SizeVT()
 	}

@@ -136,7 +136,9 @@ func (s *shard) recordConversation(t *tracked, before *entry) {
 	if s.mu.partial && before.id.IsZero() && t.entry.ended() {
 		return // the history would flood the log; the end of the rebuild stands for it
 	}
-	c := s.index.changeOf(&t.entry, lostText || before.deleted != t.entry.deleted)
+	// The end of a simulated conversation must cost the subscriptions no more than that of a real one.
+	removal := lostText || before.deleted != t.entry.deleted && t.entry.deleted != unlisted
+	c := s.index.changeOf(&t.entry, removal)
 	if c.Minor = !c.Removal && sameTopics(before, &t.entry); !c.Minor && !before.id.IsZero() {
 		left := s.index.changeOf(before, c.Removal)
 		left.Seq = c.Seq

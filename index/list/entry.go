@@ -8,6 +8,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/engine/synthetic"
 	"parley/internal/zone"
 )
 
@@ -146,10 +147,17 @@ func (t *tracked) searchText() []byte {
 // erased is the time of deletion of an erased conversation. It counts as deleted long ago, so no list has it.
 const erased = 1
 
+// unlisted is the time of deletion of the probe's conversation, and of a closed one of a load test. No list has them
+// either, but a retention period finds them.
+const unlisted = 2
+
 // deletedAt returns when a conversation was deleted, in seconds.
 func deletedAt(v *conv.View) uint32 {
-	if v.ErasedAt != 0 {
+	switch {
+	case v.ErasedAt != 0:
 		return erased
+	case synthetic.IsProbe(id.FromBytes(v.Inbox)), synthetic.Is(v.Inbox) && v.Status == conv.Status_CLOSED:
+		return unlisted
 	}
 	return uint32(v.DeletedAt / 1000)
 }

@@ -32,7 +32,26 @@ func newAccess(search *listing.Search, config *centre.Config) *access {
 func byCluster(search *listing.Search) bool { return len(search.Viewer) == 0 }
 
 func (a *access) sees(scope string) bool {
+	if a.hides(id.FromBytes([]byte(queueOfScope(scope)))) {
+		return false
+	}
 	return byCluster(a.search) || conversation.SeenBy(scopeView(scope), a.config, id.FromBytes(a.search.Viewer))
+}
+
+// hides reports whether a queue is one of a load test or of the probe. Only simulated agents find its conversations.
+func (a *access) hides(queue id.ID) bool {
+	return queue.OfLoadTest() && !byCluster(a.search) && !id.FromBytes(a.search.Viewer).OfLoadTest()
+}
+
+// withoutHidden selects the documents of all queues that are not hidden.
+func (a *access) withoutHidden() selection {
+	s := selection{inverse: true}
+	for queue := range a.config.Queues {
+		if a.hides(queue) {
+			s.lookups = append(s.lookups, lookup{field: fieldTraits, term: trait(traitQueue, queue.Bytes()...)})
+		}
+	}
+	return s
 }
 
 func (a *access) covers(scope string) bool {
@@ -41,8 +60,7 @@ func (a *access) covers(scope string) bool {
 
 // decide sets the lookups for an index that has the given scopes.
 func (a *access) decide(scopes []string) {
-	everything := selection{inverse: true}
-	a.seen, a.inboxes = everything, everything
+	a.seen, a.inboxes = a.withoutHidden(), selection{inverse: true}
 	if !a.config.SeesEveryQueue(id.FromBytes(a.search.Viewer)) { // a large centre has thousands of scopes
 		a.seen = selectScopes(scopes, a.sees)
 	}

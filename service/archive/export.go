@@ -15,6 +15,7 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/cpushare"
@@ -135,9 +136,18 @@ func (p *exportPage) addCustomer(ctx context.Context) *protocol.Error {
 	if err != nil || !service.HasDetails(v) && v.GetSiteId() == "" && v.GetExternal() == nil && len(v.GetAddresses()) == 0 {
 		return err
 	}
+	if isSimulated(v) {
+		return nil
+	}
 	a, err := p.customer(ctx, p.cursor.ID, v)
 	p.customers, p.size = append(p.customers, a), p.size+v.SizeVT()
 	return err
+}
+
+// isSimulated reports whether all conversations of a customer are those of a load test or of the probe.
+func isSimulated(card *ctc.View) bool {
+	isReal := func(l *ctc.Line) bool { return !synthetic.Is(l.Inbox) }
+	return len(card.GetConversations()) > 0 && !slices.ContainsFunc(card.Conversations, isReal)
 }
 
 // customer returns a customer as exports have them. card may be nil.
@@ -146,13 +156,13 @@ func (p *exportPage) customer(ctx context.Context, self id.ID, card *ctc.View) (
 	return wire.ArchivedCustomer(self, card, addresses, p.bans.Find(bans.Visitor{Contact: self}, p.Now()), p.Backend.Config()), err
 }
 
-// addConversation adds the conversation of the cursor, or as much of it as fits, unless it is deleted.
+// addConversation adds the conversation of the cursor, or as much of it as fits, unless it is deleted or synthetic.
 func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
 	ref, after := p.cursor.Ref, p.cursor.Seq
 	isFirstPart := after == 0
 	p.cursor.Seq = 0
 	v, err := service.ViewOf[*conv.View](ctx, p.Backend, ref)
-	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 {
+	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 || synthetic.Is(v.Inbox) {
 		return err
 	}
 	card, err := service.ViewOf[*ctc.View](ctx, p.Backend, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})

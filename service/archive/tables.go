@@ -16,6 +16,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/era"
 	"parley/engine/report"
+	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/zone"
@@ -148,7 +149,9 @@ func addStates(
 	ctx context.Context, x *service.Exec, export *facts.Export, page *protocol.ExportTablesOK,
 ) (done bool, _ *protocol.Error) {
 	agents := id.ListBytes(slices.Collect(maps.Keys(x.Backend.Config().Agents)))
-	agents = slices.DeleteFunc(agents, func(a []byte) bool { return bytes.Compare(a, export.NextAgent) < 0 })
+	agents = slices.DeleteFunc(agents, func(a []byte) bool {
+		return bytes.Compare(a, export.NextAgent) < 0 || synthetic.Is(a)
+	})
 	slices.SortFunc(agents, bytes.Compare)
 	if len(agents) == 0 || export.StatesSince >= export.StatesUntil {
 		return true, nil

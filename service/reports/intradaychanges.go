@@ -103,7 +103,8 @@ func (d *pastDay) concerns(e *audit.Entry) bool {
 		present := config.Inbox(id.FromBytes(after.GetInboxPut().Id))
 		return slices.ContainsFunc([]*centre.Inbox{present, e.Before.GetInboxPut(), after.GetInboxPut()}, d.isFedBy)
 	case after.GetRulePut() != nil:
-		return !config.Rules[id.FromBytes(after.GetRulePut().Id)].IsPolicy()
+		rule := id.FromBytes(after.GetRulePut().Id)
+		return !rule.OfLoadTest() && !config.Rules[rule].IsPolicy()
 	}
 	return e.After.GetSettingsPut() != nil
 }
@@ -111,7 +112,7 @@ func (d *pastDay) concerns(e *audit.Entry) bool {
 // includes reports whether the figures of the day contain a queue.
 func (d *pastDay) includes(queue []byte) bool {
 	q := id.FromBytes(queue)
-	return !q.IsZero() && q == cmp.Or(d.queue, q) && d.Backend.Config().Sees(d.Caller.ID, q)
+	return !q.IsZero() && !q.OfLoadTest() && q == cmp.Or(d.queue, q) && d.Backend.Config().Sees(d.Caller.ID, q)
 }
 
 // isFedBy reports whether an inbox, which may be nil, or one of its topics leads to one of the queues.

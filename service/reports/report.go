@@ -132,6 +132,9 @@ func reportOf(
 func commonTarget(q *report.Query, c *centre.Config) (goal int32, withinMS int64) {
 	goals, thresholds := map[int32]bool{}, map[int64]bool{}
 	for i, queue := range c.Queues {
+		if i.OfLoadTest() {
+			continue
+		}
 		if (id.FromBytes(q.Queue) == i || len(q.Queue) == 0 && !queue.Archived) && (len(q.Viewer) == 0 || c.Sees(id.FromBytes(q.Viewer), i)) {
 			goal, withinMS = queue.ServiceLevelTarget(), queue.ServiceLevelThreshold().Milliseconds()
 			goals[goal], thresholds[withinMS] = true, true

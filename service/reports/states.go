@@ -41,6 +41,9 @@ func states(ctx context.Context, x *service.Exec, b *protocol.States) (*protocol
 		agents = slices.Values(id.ListFromBytes(team.Members))
 	}
 	for agent := range agents {
+		if agent.OfLoadTest() {
+			continue
+		}
 		_, serves := config.Serves(agent, queue)
 		if (one.IsZero() || one == agent) && (queue.IsZero() || serves) && config.Supervises(x.Caller.ID, agent) {
 			q.Agents = append(q.Agents, agent.Bytes())
@@ -67,7 +70,7 @@ func states(ctx context.Context, x *service.Exec, b *protocol.States) (*protocol
 func States(all map[id.ID][]*audit.State, config *centre.Config, until int64) *protocol.StatesOK {
 	ok := &protocol.StatesOK{Zone: zone.OrUTC(config.Settings.GetZone()).String(), Until: until, Agents: []protocol.AgentStates{}}
 	for agent, states := range all {
-		if len(states) == 0 {
+		if len(states) == 0 || agent.OfLoadTest() {
 			continue
 		}
 		a := protocol.AgentStates{ID: id.Format(id.Agent, agent), Name: config.Agent(agent).GetName()}

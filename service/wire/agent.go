@@ -8,6 +8,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/que"
+	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 )
@@ -124,11 +125,13 @@ func thresholds(q *centre.Queue) *protocol.Thresholds {
 	return new(t)
 }
 
-// Queues returns the queues, sorted by name.
+// Queues returns the queues, sorted by name, without that of the probe.
 func Queues(c *centre.Config) []protocol.Named {
 	out := []protocol.Named{}
 	for q, conf := range c.Queues {
-		out = append(out, protocol.Named{ID: id.Format(id.Queue, q), Name: conf.Name})
+		if q != synthetic.ProbeQueue {
+			out = append(out, protocol.Named{ID: id.Format(id.Queue, q), Name: conf.Name})
+		}
 	}
 	slices.SortFunc(out, func(a, b protocol.Named) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	return out

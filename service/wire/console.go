@@ -7,6 +7,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 )
 
@@ -23,11 +24,14 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 		if queue.Archived {
 			out.Archived = append(out.Archived, id.Format(id.Queue, q))
 		}
-		if !c.Served(q) {
+		if !c.Served(q) && q != synthetic.ProbeQueue {
 			out.Unserved = append(out.Unserved, id.Format(id.Queue, q))
 		}
 	}
 	for i, inbox := range c.Inboxes {
+		if synthetic.IsProbe(i) {
+			continue
+		}
 		out.Inboxes = append(out.Inboxes, protocol.ShownInbox{
 			ID: id.Format(id.Inbox, i), Name: inbox.Name, PublicName: c.BrandName(inbox), Queue: id.Format(id.Queue, id.FromBytes(inbox.Queue)), Mail: c.Mailboxes[i].GetSmtp() != nil,
 			Archived: inbox.Archived,

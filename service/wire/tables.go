@@ -17,13 +17,19 @@ import (
 func TableCentre(c *centre.Config, personal bool) *protocol.TableCentre {
 	out := &protocol.TableCentre{Names: map[string]string{}}
 	for i, q := range c.Queues {
-		out.Names[id.Format(id.Queue, i)] = q.Name
+		if !i.OfLoadTest() {
+			out.Names[id.Format(id.Queue, i)] = q.Name
+		}
 	}
 	for i, inbox := range c.Inboxes {
-		out.Names[id.Format(id.Inbox, i)] = inbox.Name
+		if !i.OfLoadTest() {
+			out.Names[id.Format(id.Inbox, i)] = inbox.Name
+		}
 	}
 	for i, l := range c.Labels {
-		out.Names[id.Format(id.Label, i)] = l.Name
+		if !i.OfLoadTest() {
+			out.Names[id.Format(id.Label, i)] = l.Name
+		}
 	}
 	for _, a := range c.Attributes {
 		if inTables(a, personal) {
@@ -32,6 +38,9 @@ func TableCentre(c *centre.Config, personal bool) *protocol.TableCentre {
 		}
 	}
 	for i, a := range c.Agents {
+		if i.OfLoadTest() {
+			continue
+		}
 		row := protocol.TableAgent{ID: id.Format(id.Agent, i), Name: a.Name, Deactivated: a.Deactivated}
 		if personal {
 			row.Login = a.Login

@@ -68,6 +68,12 @@ func (o *object) name() string {
 // retired reports whether the object is archived or deactivated.
 func (o *object) retired() bool { return o.values[o.kind.retire] == true }
 
+// isSynthetic reports whether a load test or the probe has created the object. No file has it, and none removes it.
+func (o *object) isSynthetic() bool {
+	i, err := id.Parse(o.kind.id, o.id)
+	return err == nil && i.OfLoadTest()
+}
+
 // snapshot is one version of a centre's configuration.
 type snapshot struct {
 	version uint64
@@ -140,7 +146,9 @@ func snapshotOf(version uint64, answers values) (*snapshot, error) {
 			if k.nameBy != nil && o.name() == "" {
 				return nil, errRole
 			}
-			s.objects[k] = append(s.objects[k], o)
+			if !o.isSynthetic() {
+				s.objects[k] = append(s.objects[k], o)
+			}
 		}
 	}
 	s.dropDeletedBots()
