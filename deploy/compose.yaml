@@ -2,8 +2,9 @@
 # same in both lines:
 #
 #   docker load -i parley-VERSION-image.tar    # on ARM: parley-VERSION-image-arm64.tar
-#   DOMAIN=chat.example.org VERSION=VERSION docker compose up -d
-#   docker compose logs parley    # the link for the first administrator
+#   export DOMAIN=chat.example.org VERSION=VERSION
+#   docker compose up -d
+#   docker compose exec parley parley init    # once: creates the centre, and prints the link for the first administrator
 services:
   parley:
     image: parley:${VERSION:?the version in the name of the image archive}
@@ -11,7 +12,7 @@ services:
     restart: unless-stopped
     stop_grace_period: 1m
     environment:
-      PARLEY_JOIN: "" # an empty volume begins a new centre
+      PARLEY_JOIN: "" # there is no cluster to join: with an empty volume, the node waits for parley init
       PARLEY_PUBLIC_URL: https://${DOMAIN:?the name of this server, such as chat.example.org}
       PARLEY_PROXIES: 172.30.30.0/24
     volumes: [centre:/data]

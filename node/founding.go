@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -12,96 +13,182 @@ import (
 	"parley/cluster/backup"
 	"parley/cluster/journal"
 	"parley/internal/backoff"
+	"parley/node/admin"
 	"parley/node/keystore"
 )
 
-// recheckBackups is how often a node that must not create a centre looks whether the backups are still there.
-const recheckBackups = 5 * time.Second
+const (
+	// recheckBackups is how often a node without a centre looks into backup.to.
+	recheckBackups = 5 * time.Second
+	// recheckInit is how often a node that is alone looks whether it may create a centre.
+	recheckInit = 200 * time.Millisecond
+	// initLasts is how long a request of parley init is valid. The command repeats its request, so a command that
+	// has ended creates no centre later.
+	initLasts = 3 * time.Second
+)
 
-// errBackupsExist is why a node does not create a centre.
-var errBackupsExist = errors.New("backup.to has backups that were made with the keys of this node")
+// errNoInit is why a node does not create a centre unless an operator asks for it.
+var errNoInit = errors.New("it has no data, and creates a centre only when it is told to. " +
+	"For a new centre, run parley init with the --config or --data of this node. " +
+	"If the node has lost its data, start it with --join and the address of another node, or restore a backup")
+
+// initState is what a node that starts shares with the requests of parley init.
+type initState struct {
+	sync.Mutex
+	status    admin.InitStatus
+	refusal   error     // why the request needs --new-centre; nil: it does not
+	until     time.Time // the end of the latest request
+	newCentre bool      // the latest request has --new-centre
+}
+
+// initCentre answers parley init. A node that waits for a centre may create one for the next initLasts.
+func (n *Node) initCentre(_ context.Context, r admin.OperatorRequest) (any, error) {
+	s := &n.init
+	s.Lock()
+	defer s.Unlock()
+	if s.status.Waiting == "" {
+		return s.status, nil
+	}
+	if s.refusal != nil && !r.NewCentre {
+		return nil, fmt.Errorf("nothing was created on this node: %w", s.refusal)
+	}
+	s.until = n.opts.Now().Add(initLasts)
+	s.newCentre = r.NewCentre
+	return s.status, nil
+}
+
+func (s *initState) setStatus(status admin.InitStatus) {
+	s.Lock()
+	defer s.Unlock()
+	s.status = status
+}
 
 // foundingGuard keeps a node without data from creating an empty centre in place of one that was lost.
-// It writes nothing, so parley restore accepts the data folder. See DESIGN.md.
+// The node writes only the operator's key meanwhile, so parley restore accepts the data folder. See DESIGN.md.
 type foundingGuard struct {
-	node    *Node
-	keys    keystore.Keys
-	finder  backupFinder
-	allowed bool      // it stays true: later backups may be those of the new centre
-	found   string    // the newest backup that was made with the keys
-	next    time.Time // of the next search
-	remind  rate.Sometimes
+	node       *Node
+	keys       keystore.Keys
+	finder     backupFinder
+	found      string    // the newest backup that was made with the keys
+	unreadable error     // of the last search
+	next       time.Time // of the next search
+	remind     rate.Sometimes
 }
 
 func (n *Node) newFoundingGuard(k keystore.Keys) *foundingGuard {
-	return &foundingGuard{
-		node: n, keys: k, finder: backupFinder{node: n},
-		allowed: n.opts.NewCentre || n.conf.Backup.To == "",
-		remind:  rate.Sometimes{Interval: time.Minute},
-	}
+	return &foundingGuard{node: n, keys: k, finder: backupFinder{node: n}, remind: rate.Sometimes{Interval: time.Minute}}
 }
 
-// check returns errBackupsExist while the node must not create a centre, and tells operators what to do.
-// Its other errors are those of ctx.
+// check returns the reason why the node must not create a centre now, or nil. It logs the reason from time to time.
 func (g *foundingGuard) check(ctx context.Context) error {
+	reason := g.objection(ctx)
+	if reason != nil && ctx.Err() == nil {
+		g.remind.Do(func() { g.node.log.Warn("this node waits for a centre", "reason", reason) })
+	}
+	return reason
+}
+
+// objection is check without the log. Its errors include the remedy.
+func (g *foundingGuard) objection(ctx context.Context) error {
 	n := g.node
-	if !g.allowed && !n.opts.Now().Before(g.next) {
+	if !n.opts.NewCentre && !n.opts.Now().Before(g.next) {
 		g.search(ctx)
 	}
-	if g.allowed || ctx.Err() != nil {
+	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	remedy := g.remedy()
-	n.starting(fmt.Sprintf("it has no data and creates no empty centre, because %v, such as %s. %s",
-		errBackupsExist, g.found, remedy))
-	g.remind.Do(func() {
-		n.log.Error("this node has no data, and creates no empty centre because its cluster has backups",
-			"backup", g.found, "remedy", remedy)
-	})
-	return errBackupsExist
-}
-
-func (g *foundingGuard) search(ctx context.Context) {
-	n := g.node
-	found, err := g.finder.find(ctx, func(ctx context.Context, d backup.Destination) (string, error) {
-		return backup.NewestOf(ctx, d, g.keys.Identity.Cluster())
-	})
-	g.next = n.opts.Now().Add(recheckBackups)
-	if err == nil {
-		g.found = found
+	if restored, _ := journal.Exists(vfs.Default, n.conf.Data); restored {
+		return errors.New("its data folder was filled meanwhile: restart this node with the keys of the restored cluster")
 	}
-	g.allowed = g.found == "" // a store that fails after it has shown backups releases no node
-	if g.allowed && err != nil && ctx.Err() == nil {
-		n.log.Warn("backup.to cannot be read, so the centre is created without a check for backups", "err", err)
-	}
-}
-
-// await waits until the node may create a centre. Errors: those of ctx.
-func (g *foundingGuard) await(ctx context.Context) error {
-	for g.check(ctx) != nil {
-		if !backoff.Sleep(ctx, recheckBackups) {
-			return ctx.Err()
-		}
+	refusal := g.refusal()
+	s := &n.init
+	s.Lock()
+	defer s.Unlock()
+	s.refusal = refusal
+	asked := n.opts.Now().Before(s.until)
+	switch {
+	case refusal != nil && !(asked && s.newCentre):
+		return refusal
+	case n.opts.AwaitInit && !asked:
+		return errNoInit
 	}
 	return nil
 }
 
-func (g *foundingGuard) remedy() string {
-	conf := g.node.conf
-	if restored, _ := journal.Exists(vfs.Default, conf.Data); restored {
-		return "Its data folder was filled meanwhile: restart this node with the keys of the restored cluster"
+func (g *foundingGuard) search(ctx context.Context) {
+	found, err := g.finder.find(ctx, func(ctx context.Context, d backup.Destination) (string, error) {
+		return backup.NewestOf(ctx, d, g.keys.Identity.Cluster())
+	})
+	g.next = g.node.opts.Now().Add(recheckBackups)
+	g.unreadable = err
+	if err == nil { // a store that fails after it has shown backups releases no node
+		g.found = found
 	}
+}
+
+// refusal returns an error with the remedy if backup.to has backups that were made with the keys of the node.
+func (g *foundingGuard) refusal() error {
+	if g.found == "" {
+		return nil
+	}
+	conf := g.node.conf
 	command := fmt.Sprintf("parley restore %s --until latest --data %s --name %s --keys NEW_KEYS",
-		conf.Backup.To, conf.Data, g.keys.Identity.Name())
+		g.node.backupLocation(), conf.Data, g.keys.Identity.Name())
 	if g.node.opts.ConfigFile != "" {
 		command += " --config " + g.node.opts.ConfigFile
 	}
-	if conf.Backup.Recipients != "" {
+	if conf.Backup.Encrypted() {
 		command += " --identity PRIVATE_KEY"
 	}
-	return "To get the centre back, stop all nodes, make NEW_KEYS with parley cluster init-keys, " +
-		"and run on one node: " + command + " (see \"After the loss of all data\" in the manual). " +
-		"To begin an empty centre instead, start the nodes once with --new-centre"
+	return fmt.Errorf("it has no data and creates no empty centre, because there are backups that were made "+
+		"with the keys of this node, such as %s. To get the centre back, stop all nodes, make NEW_KEYS with "+
+		"parley cluster init-keys, and run on one node: %s (see \"After the loss of all data\" in the manual). "+
+		"To begin an empty centre instead, run parley init --new-centre", g.found, command)
+}
+
+// listen lets parley init reach the node. Errors: journal.ErrForeign, and those of the file system.
+func (g *foundingGuard) listen() error {
+	n := g.node
+	if err := journal.Prepare(vfs.Default, n.conf.Data); err != nil {
+		return err
+	}
+	n.init.setStatus(admin.InitStatus{Waiting: "it looks for its centre"})
+	n.publishOperatorKey()
+	return nil
+}
+
+// tell shows operators why the node waits.
+func (g *foundingGuard) tell(reason error) {
+	g.node.starting(reason.Error())
+	g.node.init.setStatus(admin.InitStatus{Waiting: reason.Error()})
+}
+
+// end records that the node waits no longer, because it creates a centre or joins one.
+func (g *foundingGuard) end(creates bool) {
+	n := g.node
+	n.starting("it creates its data folder")
+	n.init.setStatus(admin.InitStatus{Created: creates})
+	if creates && g.unreadable != nil {
+		n.log.Warn("backup.to cannot be read, so the centre is created without a check for backups", "err", g.unreadable)
+	}
+}
+
+// await waits until a node that is alone may create a centre. Errors: those of listen and of ctx.
+func (g *foundingGuard) await(ctx context.Context) error {
+	if err := g.listen(); err != nil {
+		return err
+	}
+	for {
+		reason := g.check(ctx)
+		if reason == nil {
+			g.end(true)
+			return nil
+		}
+		g.tell(reason)
+		if !backoff.Sleep(ctx, recheckInit) {
+			return ctx.Err()
+		}
+	}
 }
 
 // warnOfNewCentre reminds operators of a node with data that Options.NewCentre has done its work.
@@ -110,7 +197,7 @@ func (n *Node) warnOfNewCentre() {
 		return
 	}
 	const note = "remove --new-centre or PARLEY_NEW_CENTRE: this centre exists, " +
-		"and after a loss of all data the option would create an empty one in its place"
+		"and after a loss of all data the option would allow an empty one in its place"
 	n.log.Warn(note)
 	n.checks.Note("new-centre", func() string { return note })
 }

@@ -50,6 +50,7 @@ type Node struct {
 	admin    *admin.Server
 	outgoing *outgoing.Client
 
+	init       initState
 	admission  *admission.Controller
 	checks     ops.Checks
 	probes     *ops.Probes
@@ -73,6 +74,7 @@ type Node struct {
 
 	pauseVersion atomic.Uint64 // the node counts as paused while its configuration is older
 	operatorKey  string        // proves access to the data folder; empty: operators cannot use the node's commands that need that
+	keyPublished bool          // this process has written operatorKey into the data folder
 }
 
 // stopWithin bounds each step of stopping, so that a client that does not read cannot keep a node running.
@@ -91,7 +93,10 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopBackups: func() {}, stopShipper: func() {}, stopOps: func() error { return nil }}
 	n.stopTables, n.stopSharing = func() {}, func() {}
 	var m *discovery
-	var err error
+	err := n.drawOperatorKey()
+	if err != nil {
+		return nil, errors.Join(err, closeListeners(o.Clients, o.Ops))
+	}
 	if o.Clustered {
 		if m, err = n.listenForPeers(); err != nil {
 			return nil, errors.Join(err, closeListeners(o.Clients, o.Ops))
@@ -105,6 +110,7 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 	if err = n.start(ctx, registry, m); err == nil {
 		return n, nil
 	}
+	n.withdrawOperatorKey()
 	err = errors.Join(err, n.server.Close(), n.stopOps())
 	if m != nil {
 		err = errors.Join(err, closeListeners(m.listener))
@@ -139,9 +145,6 @@ func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) 
 	n.outgoing = outgoing.New(outgoing.Options{Network: o.Network, Allow: allowed, UserAgent: "parley/" + o.Version})
 	restored, err := n.readRestoreNote()
 	if err != nil {
-		return err
-	}
-	if err := n.drawOperatorKey(); err != nil {
 		return err
 	}
 	var ui sync.WaitGroup
@@ -353,6 +356,9 @@ func (n *Node) startAdmin(registry *ops.Registry) {
 // serveOps answers on the operations port, at first only with health and profiles.
 func (n *Node) serveOps() {
 	n.opsServer = &ops.Server{Checks: &n.checks, Log: n.log, Version: n.opts.Version, Token: n.conf.OpsToken, Started: make(chan struct{})}
+	n.opsServer.Early = map[string]http.HandlerFunc{
+		"POST " + admin.InitPath: admin.OperatorPage(n.operatorKey, n.initCentre),
+	}
 	if n.opts.Ops == nil {
 		return
 	}

@@ -44,7 +44,8 @@ func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 	if made {
 		n.warnOfNewCentre()
 	}
-	if !made && m.must {
+	if !made && (m.must || m.known) { // a folder that knows other nodes has belonged to their cluster
+		m.must = true
 		return n.joinCluster(ctx, registry, m, o)
 	}
 	m.must = false // all nodes may be starting, and one has to be the first
@@ -137,7 +138,7 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 	case err != nil:
 		return nil, errors.Join(err, n.closePeers())
 	case secret == member.Secret{}:
-		n.log.Info("all expected nodes are without data: this node creates the cluster")
+		n.log.Info("all expected nodes are without data, and this node creates the cluster")
 	case o.Shards != 0 && o.Shards != secret.Shards:
 		return nil, errors.Join(fmt.Errorf("the cluster has %d shards, not %d. A joining node gets the number from the cluster: leave out --shards and the setting shards", secret.Shards, o.Shards), n.closePeers())
 	default:
@@ -157,9 +158,17 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 func (n *Node) fetchSecret(ctx context.Context, m *discovery, k keystore.Keys) (member.Secret, error) {
 	members := n.peers.members.Load()
 	if n.opts.Expect {
-		return members.Await(ctx, n.peers.requests, member.Expected{
-			Seeds: n.opts.Join, Discover: n.opts.Discover, WasMember: m.known, Veto: n.newFoundingGuard(k).check,
+		guard := n.newFoundingGuard(k)
+		if err := guard.listen(); err != nil {
+			return member.Secret{}, err
+		}
+		secret, err := members.Await(ctx, n.peers.requests, member.Expected{
+			Seeds: n.opts.Join, Discover: n.opts.Discover, WasMember: m.known, Permit: guard.check, Waiting: guard.tell,
 		})
+		if err == nil {
+			guard.end(secret == member.Secret{})
+		}
+		return secret, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, joinWithin)
 	defer cancel()

@@ -19,18 +19,20 @@ func (n *Node) drawOperatorKey() error {
 	return err
 }
 
-// publishOperatorKey writes the key into the data folder, which this process has locked. A full disk does not keep the node from serving.
+// publishOperatorKey writes the key into the data folder, which this process has locked or which has no data.
+// A full disk does not keep the node from serving.
 func (n *Node) publishOperatorKey() {
 	if n.operatorKey == "" {
 		return
 	}
+	n.keyPublished = true
 	if err := datadir.WriteOperator(n.conf.Data, datadir.Operator{Ops: listen.URL(n.opts.Ops.Addr()), Key: n.operatorKey}); err != nil {
 		n.log.Warn("parley admin cannot be used until the node is started again", "err", err)
 	}
 }
 
 func (n *Node) withdrawOperatorKey() {
-	if n.operatorKey != "" {
+	if n.keyPublished {
 		_ = datadir.RemoveOperator(n.conf.Data) // the key is useless without this process
 	}
 }

@@ -33,10 +33,12 @@ type Options struct {
 	// and Advertise must be IP addresses. Join contains gossip addresses of the cluster; without any, an empty data folder creates a new cluster.
 	Clustered bool
 	Join      []string
-	// Expect reports that Join names each of the first nodes of the cluster, which create it when all of them are without data. The node then waits for
+	// Expect reports that Join names each of the first nodes of the cluster, which can create it only when all are without data. The node then waits for
 	// the others as long as it takes.
 	Expect   bool
 	Discover string // as in member.Expected
+	// AwaitInit keeps a node without data from creating a centre until parley init asks for one.
+	AwaitInit bool
 	// NewCentre lets the node create a centre although backup.to has backups that were made with its keys.
 	NewCentre bool
 	// ConfigFile is the file that Config was read from, for the commands that messages suggest; empty: none.

@@ -19,13 +19,13 @@ import (
 // linkLife is how long a one-time link is valid.
 const linkLife = 30 * time.Minute
 
-// firstLogin is the sign-in name of the first administrator.
-const firstLogin = "admin"
+// FirstLogin is the sign-in name of the first administrator.
+const FirstLogin = "admin"
 
 // SignInLink returns a one-time link that signs an agent in. Its secret is after the #, which browsers do not send to servers, so
 // it is in no server's log. For the first administrator it is an invitation, also if `parley admin link` asks for it, as in Kubernetes.
 func (n *Node) SignInLink(ctx context.Context, agent id.ID) (string, error) {
-	return n.link(ctx, agent, n.actors.Config().Agent(agent).GetLogin() == firstLogin)
+	return n.link(ctx, agent, n.actors.Config().Agent(agent).GetLogin() == FirstLogin)
 }
 
 func (n *Node) link(ctx context.Context, agent id.ID, invitation bool) (string, error) {
@@ -40,7 +40,7 @@ func (n *Node) link(ctx context.Context, agent id.ID, invitation bool) (string, 
 // the only agent, and "" after that.
 func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 	c := n.actors.Config()
-	if first := c.ByLogin(firstLogin); first != nil && len(c.Agents) == 1 {
+	if first := c.ByLogin(FirstLogin); first != nil && len(c.Agents) == 1 {
 		link, err := n.SignInLink(ctx, id.FromBytes(first.Id))
 		if err != nil { // such as a full disk, or a shard without a leader: the node can still serve the rest
 			n.log.Warn("no sign-in link was made for the administrator; parley admin link makes one", "err", err)
@@ -71,7 +71,7 @@ func (n *Node) createAdministrator(ctx context.Context) (id.ID, error) {
 	}
 	who := id.V7(n.opts.Now(), random)
 	put := &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: &centre.Agent{
-		Id: who.Bytes(), Name: "Administrator", Login: firstLogin, Role: centre.Role_ADMINISTRATOR, Limit: -1,
+		Id: who.Bytes(), Name: "Administrator", Login: FirstLogin, Role: centre.Role_ADMINISTRATOR, Limit: -1,
 	}}}
 	_, err := n.configure(ctx, put)
 	return who, err

@@ -132,7 +132,7 @@ func (t *Target) empty() error {
 	}
 	for _, n := range names {
 		switch n {
-		case "lost+found":
+		case "lost+found", journal.OperatorName: // a node that waits for its centre writes the second
 		case restoringName:
 			return fmt.Errorf("%w: a restore into %s was interrupted. Empty the folder and start again", ErrNotEmpty, t.Dir)
 		default:

@@ -67,19 +67,9 @@ func (s *Store) MarkVersion(version int) error {
 //
 // Errors: ErrForeign, ErrNewer, ErrLocked, ErrCondemned, each with the remedy.
 func claimFolder(fs vfs.FS, dir string, newest int) (marker, io.Closer, error) {
-	if err := makeDir(fs, dir); err != nil {
-		return marker{}, nil, err
-	}
-	names, err := fs.List(dir)
+	marked, err := prepare(fs, dir)
 	if err != nil {
-		return marker{}, nil, fmt.Errorf("%w: %s cannot be read (%v). Give a folder that belongs to this user", ErrForeign, dir, err)
-	}
-	if err := checkCondemned(fs, dir); err != nil {
 		return marker{}, nil, err
-	}
-	marked := slices.Contains(names, markerName)
-	if !marked && !onlyOurLeftovers(names) {
-		return marker{}, nil, fmt.Errorf("%w: %s contains other files, but no %s. Give an empty folder, or one that parley has created", ErrForeign, dir, markerName)
 	}
 	lock, err := fs.Lock(fs.PathJoin(dir, lockName))
 	if err != nil {
@@ -93,17 +83,43 @@ func claimFolder(fs vfs.FS, dir string, newest int) (marker, io.Closer, error) {
 	return m, lock, nil
 }
 
-// onlyOurLeftovers reports whether a folder is empty, or its creation was interrupted before the marker was written. It may
-// contain keys and the addresses of other nodes, because these are kept when a condemned folder is emptied.
-func onlyOurLeftovers(names []string) bool {
-	for _, n := range names {
-		switch n {
-		case lockName, markerName + ".tmp", "lost+found", KeysName, NodesName, NodesName + ".tmp":
-		default:
-			return false
-		}
+// Prepare creates a data folder without a log, or checks that an existing folder belongs to parley.
+//
+// Errors: ErrForeign and ErrCondemned, each with the remedy, and those of the file system.
+func Prepare(fs vfs.FS, dir string) error {
+	_, err := prepare(fs, dir)
+	return err
+}
+
+// prepare is Prepare, and reports whether the folder has a marker.
+func prepare(fs vfs.FS, dir string) (marked bool, err error) {
+	if err := makeDir(fs, dir); err != nil {
+		return false, err
 	}
-	return true
+	names, err := fs.List(dir)
+	if err != nil {
+		return false, fmt.Errorf("%w: %s cannot be read (%v). Give a folder that belongs to this user", ErrForeign, dir, err)
+	}
+	if err := checkCondemned(fs, dir); err != nil {
+		return false, err
+	}
+	marked = slices.Contains(names, markerName)
+	if !marked && slices.ContainsFunc(names, func(name string) bool { return !IsLeftover(name) }) {
+		return false, fmt.Errorf("%w: %s contains other files, but no %s. "+
+			"Give an empty folder, or one that parley has created", ErrForeign, dir, markerName)
+	}
+	return marked, nil
+}
+
+// IsLeftover reports whether a data folder with a file of this name can still count as empty. Such files come from the
+// file system, from a node that waits for its centre, or from a creation that was interrupted before the marker was
+// written. Keys and the addresses of other nodes are kept when a condemned folder is emptied.
+func IsLeftover(name string) bool {
+	switch name {
+	case lockName, markerName + ".tmp", "lost+found", KeysName, NodesName, NodesName + ".tmp", OperatorName:
+		return true
+	}
+	return false
 }
 
 // Names that the program may use in the data folder in addition to the log: a folder of keys, a file with the addresses of the

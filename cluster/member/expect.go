@@ -24,6 +24,9 @@ const questionCreate = "create-cluster"
 // logWaitEvery is how often a node logs why it waits for its cluster.
 const logWaitEvery = 10 * time.Second
 
+// rankPause is the difference between the pauses of two nodes that wait for their cluster.
+const rankPause = retryEvery / 4
+
 // Expected describes the first nodes of a cluster, which all start with the same arguments. See DESIGN.md.
 type Expected struct {
 	Seeds []string // one for each node
@@ -31,9 +34,11 @@ type Expected struct {
 	Discover string
 	// WasMember reports that this node's folder shows traces of a cluster. It then only joins one.
 	WasMember bool
-	// Veto is asked again and again while all expected nodes are without a cluster. As long as it returns
-	// an error, this node neither creates one nor agrees to that. nil: there is no veto.
-	Veto func(context.Context) error
+	// Permit is asked again and again while all expected nodes are without a cluster. As long as it returns an error,
+	// this node does not create one, but agrees if another node wants to.
+	Permit func(context.Context) error
+	// Waiting is told after each attempt why the node still waits; nil: nobody is told.
+	Waiting func(reason error)
 }
 
 // expectation is the state of Await.
@@ -42,6 +47,7 @@ type expectation struct {
 	c        *Cluster
 	requests *PeerRequests
 	agreed   atomic.Pointer[[]byte] // the body of the questionCreate that this node agrees to; nil: none
+	rank     int                    // the position of this node among the expected ones, by name
 	refused  map[string]time.Time   // since when each seed has refused this node without interruption
 }
 
@@ -49,8 +55,8 @@ type expectation struct {
 var errWaiting = errors.New("not yet")
 
 // Await is for a node without a store. It waits until one of the expected nodes belongs to a cluster, and returns the secret of
-// that cluster. It returns the zero Secret if this node has to create the cluster: all expected nodes are without one, and have
-// agreed.
+// that cluster. It returns the zero Secret if this node has to create the cluster: Expected.Permit allows it, and all expected
+// nodes are without one and have agreed.
 //
 // Errors: ErrTwoBirths; ErrOtherKey and the other refusals of Join, if one lasts for Options.Within; those of ctx.
 func (c *Cluster) Await(ctx context.Context, requests *PeerRequests, expected Expected) (Secret, error) {
@@ -68,7 +74,11 @@ func (c *Cluster) Await(ctx context.Context, requests *PeerRequests, expected Ex
 			level = slog.LevelWarn
 		}
 		tell.Do(func() { c.opts.Logger.Log(ctx, level, "member: this node waits for its cluster", "reason", err) })
-		if !backoff.Sleep(ctx, retryEvery) {
+		if e.Waiting != nil {
+			e.Waiting(err)
+		}
+		// Nodes that try at the same moment refuse each other, so each has another pause.
+		if !backoff.Sleep(ctx, retryEvery+time.Duration(e.rank)*rankPause) {
 			return Secret{}, ctx.Err()
 		}
 	}
@@ -88,9 +98,6 @@ func (e *expectation) try(ctx context.Context) (Secret, error) {
 		missing = e.discover()
 	}
 	err = cmp.Or(missing, e.mayCreate(nodes))
-	if err == nil && e.Veto != nil {
-		err = e.Veto(ctx)
-	}
 	if err != nil {
 		e.agreed.Store(nil)
 		return Secret{}, fmt.Errorf("%w: %w", errWaiting, err)
@@ -99,16 +106,18 @@ func (e *expectation) try(ctx context.Context) (Secret, error) {
 	for _, m := range nodes {
 		ids = append(ids, m.ID[:]...)
 	}
-	if nodes[0].ID != e.c.opts.Self.ID {
-		e.agreed.Store(&ids)
-		return Secret{}, fmt.Errorf("%w: %s will create it", errWaiting, nodes[0].Name)
+	e.rank = slices.IndexFunc(nodes, func(m Member) bool { return m.ID == e.c.opts.Self.ID })
+	e.agreed.Store(&ids)
+	if err := e.Permit(ctx); err != nil {
+		return Secret{}, fmt.Errorf("%w: %w", errWaiting, err)
 	}
-	e.agreed.Store(nil)
-	for _, m := range nodes[1:] { // gossip may be out of date, so each node is asked
+	e.agreed.Store(nil)                                        // of two nodes that try, the one that began later is refused by the other
+	for _, m := range slices.Delete(nodes, e.rank, e.rank+1) { // gossip may be out of date, so each node is asked
 		once, cancel := context.WithTimeout(ctx, leaveWithin)
 		_, err := e.requests.Ask(once, m.ID, questionCreate, ids)
 		cancel()
 		if err != nil {
+			e.agreed.Store(&ids)
 			return Secret{}, fmt.Errorf("%w: %s has not agreed to a new cluster: %w", errWaiting, m.Name, err)
 		}
 	}

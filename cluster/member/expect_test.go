@@ -106,6 +106,9 @@ func (p *pods) start(name string, e Expected, change ...func(*Options)) {
 	done.Go(func() { c.Follow(ctx, links, nil) })
 	done.Go(func() {
 		if v == (volume{}) {
+			if e.Permit == nil { // all nodes try at once
+				e.Permit = func(context.Context) error { return nil }
+			}
 			secret, err := c.Await(ctx, asks, e)
 			if err != nil {
 				p.locked(func() { self.err = err })
@@ -171,33 +174,39 @@ func (p *pods) form() {
 	p.expect("a b c")
 }
 
-// The veto of any one node prevents a cluster while it lasts, but no node from joining.
-func TestVeto(t *testing.T) {
-	for _, objector := range []string{"a", "c"} {
+// The permit of any one node creates the cluster. Without one, nodes only join, also after the loss of all data.
+func TestOnlyAPermitCreatesACluster(t *testing.T) {
+	for _, chosen := range []string{"a", "c"} {
 		withPods(t, func(p *pods) {
-			var lifted atomic.Bool
-			vetoing := abc
-			vetoing.Veto = func(context.Context) error {
-				if lifted.Load() {
-					return nil
-				}
-				return errors.New("there are backups")
-			}
-			for _, name := range []string{"a", "b", "c"} {
-				if name == objector {
-					p.start(name, vetoing)
-				} else {
-					p.start(name, abc)
+			var given atomic.Bool
+			start := func(names ...string) {
+				for _, name := range names {
+					e := abc
+					e.Permit = func(context.Context) error {
+						if name == chosen && given.Load() {
+							return nil
+						}
+						return errors.New("nobody has asked for a cluster")
+					}
+					p.start(name, e)
 				}
 			}
+			start("a", "b", "c")
 			p.expect("")
-			lifted.Store(true)
+			given.Store(true)
 			p.expect("a b c")
 
-			lifted.Store(false)
-			p.lose(objector)
-			p.start(objector, vetoing)
+			p.lose(chosen)
+			start(chosen)
 			p.expect("a b c")
+
+			given.Store(false)
+			for _, name := range []string{"a", "b", "c"} {
+				p.lose(name)
+			}
+			p.locked(func() { p.mu.created = 0 })
+			start("a", "b", "c")
+			p.expect("")
 		})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -31,6 +32,7 @@ type backedUpSite struct {
 	config  string // the file with further settings; empty: none
 	keys    string
 	nodes   []*siteNode
+	asUnit  bool // the nodes get the variable by which systemd marks the main process of a unit
 }
 
 type siteNode struct {
@@ -90,12 +92,17 @@ func (s *backedUpSite) start(n *siteNode, more ...string) {
 			seeds = append(seeds, siteHost+":"+other.peer)
 		}
 	}
-	args = append(args, "--expect", fmt.Sprint(len(seeds)), "--join", strings.Join(seeds, ","))
+	args = append(args, "--expect", fmt.Sprint(len(seeds)))
 	log, err := os.CreateTemp(s.dir, n.name+".*.log")
 	do(s.t, err)
 	defer log.Close()
-	process := exec.CommandContext(s.t.Context(), "parley", append(args, more...)...)
+	command := slices.Concat([]string{"parley"}, args, more)
+	if s.asUnit {
+		command = append([]string{"sh", "-c", `SYSTEMD_EXEC_PID=$$ exec "$@"`, "sh"}, command...)
+	}
+	process := exec.CommandContext(s.t.Context(), command[0], command[1:]...)
 	process.Env = append(os.Environ(), "PARLEY_CONFIG="+s.config, "PARLEY_BACKUP_TO="+s.backups,
+		"PARLEY_JOIN="+strings.Join(seeds, ","), // empty for a single node, as in the Debian package
 		"PARLEY_BIND="+siteHost, "PARLEY_OPS_BIND="+siteHost, "PARLEY_PEERS_BIND="+siteHost)
 	process.Stdout, process.Stderr = log, log
 	do(s.t, process.Start())
@@ -116,6 +123,31 @@ func (s *backedUpSite) startAll(readiness string, more ...string) {
 	}
 	for _, n := range s.nodes {
 		n.await("/readyz?verbose", readiness)
+	}
+}
+
+// found starts the nodes, creates the centre on the last one, and waits until /readyz of each matches.
+func (s *backedUpSite) found(readiness string, more ...string) {
+	s.t.Helper()
+	for _, n := range s.nodes {
+		s.start(n)
+	}
+	link := runProgram(s.t, "parley", append([]string{"init", "--data", s.nodes[len(s.nodes)-1].data}, more...)...)
+	if !strings.Contains(string(link), "/login#link=") {
+		s.t.Errorf("parley init prints %q", link)
+	}
+	for _, n := range s.nodes {
+		n.await("/readyz?verbose", readiness)
+	}
+}
+
+// refusesInit checks that parley init fails with a text.
+func (n *siteNode) refusesInit(text string, more ...string) {
+	n.t.Helper()
+	command := exec.CommandContext(n.t.Context(), "parley", append([]string{"init", "--data", n.data}, more...)...)
+	out, err := command.CombinedOutput()
+	if command.ProcessState.ExitCode() != 1 || !strings.Contains(string(out), text) {
+		n.t.Errorf("parley init on %s ends with %v: %s", n.name, err, out)
 	}
 }
 
@@ -187,16 +219,43 @@ func (n *siteNode) awaitLog(text string) {
 const (
 	saysReady   = `^ok$`
 	saysHeld    = `^\[-\] start: .*creates no empty centre.* parley restore \S+backups --until latest --data .*--new-centre`
+	saysNoInit  = `^\[-\] start: .*creates a centre only when it is told to.* parley init`
 	saysForeign = `^\[!\] backups: backup.to has backups of another centre, such as parley-`
 )
+
+// No arguments that a service keeps create a centre, at the first start or after the loss of the disk.
+func TestAServiceCreatesNoCentre(t *testing.T) {
+	s := newBackedUpSite(t, "a")
+	s.backups = ""
+	a := s.nodes[0]
+	a.refusesInit("no node runs on", "--within", "1ms")
+	s.found(saysReady)
+	a.refusesInit("the node belongs to a centre")
+	a.lose()
+
+	do(t, os.MkdirAll(filepath.Join(a.data, "lost+found"), 0o700))
+	s.startAll(saysNoInit)
+	a.awaitLog("run parley init")
+	a.expectUnreadyForClients()
+	a.lose()
+
+	s.startAll(saysNoInit, "--new-centre")
+	a.lose()
+
+	s.asUnit = true
+	s.startAll(saysNoInit, "--join", "")
+	a.stop()
+	if left, err := os.ReadDir(a.data); err != nil || len(left) > 0 {
+		t.Errorf("a node that has only waited leaves %v, %v", left, err)
+	}
+}
 
 func TestALostNodeWaitsForItsRestore(t *testing.T) {
 	s := newBackedUpSite(t, "a")
 	a := s.nodes[0]
-	s.startAll(saysReady)
+	s.found(saysReady)
 	do(t, a.process.Process.Signal(syscall.SIGHUP))
 	a.awaitLog("SIGHUP is ignored")
-	a.awaitLog("first administrator") // the scheduled backup may be older, and so have no centre
 	a.awaitLog("the scheduled backup is complete")
 	runProgram(t, "parley", "backup", "create", "--incremental",
 		"--to", s.backups, "--ops", siteHost+":"+a.ops, "--data", a.data, "--keys", s.keys)
@@ -206,6 +265,7 @@ func TestALostNodeWaitsForItsRestore(t *testing.T) {
 	a.awaitLog("parley restore " + s.backups)
 	a.await("/readyz", saysHeld)
 	a.await("/livez", saysReady)
+	a.refusesInit("parley restore " + s.backups)
 	a.expectUnreadyForClients()
 
 	s.makeKeys("new-keys")
@@ -225,7 +285,7 @@ func TestALostSiteWaitsForItsRestoreFromS3(t *testing.T) {
 	s := newBackedUpSite(t, "a", "b", "c")
 	s.useS3()
 	a := s.nodes[0]
-	s.startAll(saysReady)
+	s.found(saysReady)
 	a.await("/metrics", `^parley_backup_last_success_timestamp_seconds [1-9]`)
 	settled := func() bool {
 		var status struct{ Safe bool }
@@ -254,13 +314,13 @@ func TestALostSiteWaitsForItsRestoreFromS3(t *testing.T) {
 func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
 	s := newBackedUpSite(t, "a")
 	a := s.nodes[0]
-	s.startAll(saysReady)
+	s.found(saysReady)
 	s.lose()
 	older, err := filepath.Glob(filepath.Join(s.backups, "parley-*"))
 	do(t, err)
 
 	// With the old keys. The warning outlasts a restart, and the option is then reported too.
-	s.startAll(saysForeign, "--new-centre")
+	s.found(saysForeign, "--new-centre")
 	a.await("/metrics", `^parley_backup_foreign 1`)
 	a.stop()
 	s.startAll(saysForeign, "--new-centre")
@@ -275,7 +335,7 @@ func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
 	away := s.backups + ".away"
 	do(t, os.Rename(s.backups, away))
 	do(t, os.WriteFile(s.backups, nil, 0o600))
-	s.startAll(`^\[!\] backups: backup.to cannot be read`)
+	s.found(`^\[!\] backups: backup.to cannot be read`)
 	a.await("/metrics", `^parley_backup_foreign 1`)
 	do(t, os.Remove(s.backups))
 	do(t, os.Rename(away, s.backups))
@@ -284,6 +344,6 @@ func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
 
 	// With the keys of another cluster.
 	s.makeKeys("other-keys")
-	s.startAll(saysForeign)
+	s.found(saysForeign)
 	a.await("/readyz", saysReady)
 }

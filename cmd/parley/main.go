@@ -25,6 +25,7 @@ type cli struct {
 	Bench    benchCmd    `cmd:"" section:"Try" summary:"Measure a server's speed and capacity." help:"Measure a server through its public protocol."`
 
 	Serve   serveCmd   `cmd:"" section:"Run" summary:"Run a node." help:"Run a node."`
+	Init    initCmd    `cmd:"" section:"Run" summary:"Create a new centre, once." help:"Create a new centre on a node that runs without data, and print the sign-in link of its first administrator."`
 	Config  configCmd  `cmd:"" section:"Run" summary:"Create, check and show a node's configuration." help:"Create, check and show the configuration of a node."`
 	Cluster clusterCmd `cmd:"" section:"Run" summary:"Manage the keys and nodes of a cluster." help:"Manage the keys and nodes of a cluster."`
 	Admin   adminCmd   `cmd:"" section:"Run" summary:"Get a sign-in link, or resume a restored centre." help:"Get a sign-in link, or resume a restored centre. Needs the data folder of a running node."`

@@ -42,7 +42,7 @@ func startAlone(k *kubelet) {
 	k.stop(2, syscall.SIGTERM)
 }
 
-// The rendered commands form one cluster, and the first pod loses its volume while the others are down.
+// The rendered commands form one cluster after parley init, and the first pod loses its volume while the others are down.
 func TestChartPods(t *testing.T) {
 	testlevel.Proof(t)
 	t.Parallel()
@@ -51,11 +51,15 @@ func TestChartPods(t *testing.T) {
 	k.start(1)
 	k.start(2)
 	k.start(0)
-	before := k.awaitCluster()
-
-	if link := k.exec(0, "admin", "link"); !strings.HasPrefix(link, "https://chat.example.org/login#link=") {
+	eventually(t, "parley-0 waits for parley init", func() bool {
+		log, _ := os.ReadFile(k.pods[0].log)
+		return strings.Contains(string(log), "run parley init")
+	})
+	if link := k.exec(0, "init"); !strings.HasPrefix(link, "https://chat.example.org/login#link=") {
 		t.Errorf("the sign-in link is %q", link)
 	}
+	before := k.awaitCluster()
+
 	if metrics, cluster := k.get(1, "ops", "/metrics"), k.get(1, "ops", "/cluster"); metrics != 200 || cluster != 401 {
 		t.Errorf("without the token, the operations port answers %d for metrics and %d for the cluster", metrics, cluster)
 	}

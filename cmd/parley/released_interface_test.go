@@ -84,7 +84,8 @@ func flagsAreTaken(t *testing.T, r releasedProgram) {
 		}
 		now := flagsOf(help.String())
 		for _, flag := range flags {
-			if !slices.Contains(now, flag) {
+			mentioned := slices.Contains(flags, flag+"=") // a line of a description began with the name of a flag
+			if !mentioned && !slices.Contains(now, flag) {
 				t.Errorf("parley %s no longer takes %s", command, flag)
 			}
 		}

@@ -6,15 +6,16 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"slices"
-	"strings"
 	"time"
 
+	"github.com/alecthomas/kong"
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/cluster/journal"
 	"parley/demo"
 	"parley/demo/server"
 	"parley/node"
 	"parley/node/config"
-	"parley/node/datadir"
 	"parley/node/listen"
 )
 
@@ -22,10 +23,10 @@ import (
 type serveCmd struct {
 	config.Flags
 	Config    string  `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Join      *string `help:"Required once, for an empty data folder: \"\" creates a new cluster, the address of a node (or several, separated by commas) joins its cluster." placeholder:"HOST" env:"PARLEY_JOIN"`
-	Expect    int     `help:"Number of the first nodes of a cluster that all start with the same arguments. --join names each of them. They create the cluster when all are running without data; otherwise a node without data joins it." placeholder:"N" env:"PARLEY_EXPECT"`
+	Join      *string `help:"For an empty data folder: the address of a node (or several, separated by commas) joins its cluster. \"\" on the command line creates a new centre. With an empty variable, and as a service, the node waits for parley init instead." placeholder:"HOST" env:"PARLEY_JOIN"`
+	Expect    int     `help:"Number of the first nodes of a cluster that all start with the same arguments. --join names each of them. A node without data joins their cluster, or waits until parley init has created it." placeholder:"N" env:"PARLEY_EXPECT"`
 	Discover  string  `help:"With --expect: a host name that has the addresses of all nodes, also of those that --join does not name. No cluster is created while one of them belongs to one." placeholder:"HOST" env:"PARLEY_DISCOVER"`
-	NewCentre bool    `help:"Create an empty centre although backup.to has backups that were made with the keys of this node. Give it for one start only." env:"PARLEY_NEW_CENTRE"`
+	NewCentre bool    `help:"Allow an empty centre although backup.to has backups that were made with the keys of this node. Give it for one start only." env:"PARLEY_NEW_CENTRE"`
 	Demo      bool    `hidden:"" help:"Seed the demo's contact centre, and print sign-in links; for parley demo --nodes."`
 	JSON      bool    `name:"json" help:"Print the addresses as one JSON object."`
 
@@ -42,7 +43,7 @@ type serveOutput struct {
 	Paused   bool        `json:"paused,omitempty"`    // the centre was restored, and is not resumed yet
 }
 
-func (c *serveCmd) Run(ctx context.Context, s streams) error {
+func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context) error {
 	loaded, err := loadConfig(c.Config, c.Flags)
 	if err != nil {
 		return err
@@ -72,6 +73,11 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	}
 	o.Clustered, o.Join, o.Expect, o.Discover = true, c.seeds(), c.Expect > 0, c.Discover
 	o.NewCentre, o.ConfigFile = c.NewCentre, c.Config
+	o.AwaitInit = !c.createsCentre(commandLine)
+	if hasData, _ := journal.Exists(vfs.Default, conf.Data); hasData && !o.AwaitInit {
+		o.Logger.Warn(`leave out --join "": this centre exists, and after the loss of its data folder ` +
+			"the same command would create another one")
+	}
 	// Without --demo the site stays closed and answers 404, where the gateway would send the page of the console.
 	site := server.NewSite(o.Logger)
 	o.Middleware = site.Middleware
@@ -118,31 +124,6 @@ func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *ser
 	return nil
 }
 
-// seeds returns the addresses of --join.
-func (c *serveCmd) seeds() []string {
-	if c.Join == nil {
-		return nil
-	}
-	return strings.Fields(strings.ReplaceAll(*c.Join, ",", " "))
-}
-
-// checkExpect checks that --join names each of the expected nodes. Counting any nodes without data would not do: one that has lost
-// its disk and two that are being added would create a second cluster.
-func (c *serveCmd) checkExpect() error {
-	different := len(slices.Compact(slices.Sorted(slices.Values(c.seeds()))))
-	switch {
-	case c.Join != nil && *c.Join != "" && different == 0:
-		return fmt.Errorf("--join %q names no node. Only --join \"\" creates a new cluster", *c.Join)
-	case c.Discover != "" && c.Expect == 0:
-		return errors.New("--discover needs --expect")
-	case c.Expect < 0:
-		return fmt.Errorf("--expect %d: give the number of the first nodes, such as 3", c.Expect)
-	case c.Expect > 0 && (different != c.Expect || len(c.seeds()) != c.Expect):
-		return fmt.Errorf("--expect %d needs --join with the address of each of these nodes once, including this one and separated by commas; it has %d different ones. Nodes that are added later get the same arguments", c.Expect, different)
-	}
-	return nil
-}
-
 // advertisedWithin is how long a node waits until its advertised name exists. The name of a pod is published after it has started.
 const advertisedWithin = time.Minute
 
@@ -168,19 +149,6 @@ func resolveAdvertised(ctx context.Context, host string, log *slog.Logger) (stri
 		case <-time.After(500 * time.Millisecond):
 		}
 	}
-}
-
-// mayStart refuses an empty folder without --join. A node that should join, or whose folder was mistyped, must not silently
-// begin a second cluster.
-func (c *serveCmd) mayStart(dir string) error {
-	fresh, err := datadir.Empty(dir)
-	switch {
-	case err != nil:
-		return err
-	case fresh && c.Join == nil:
-		return fmt.Errorf("%s contains no data yet. Run the command again with\n  --join \"\"    to create a new cluster\n  --join HOST  to join the cluster of the node HOST", dir)
-	}
-	return nil
 }
 
 func (c *serveCmd) tell(w io.Writer, at serveOutput) error {

@@ -44,6 +44,8 @@ type OperatorRequest struct {
 	Login    string `json:"login,omitempty"`    // of link; empty: the only administrator
 	Withhold bool   `json:"withhold,omitempty"` // of resume: the e-mails from the backup are not sent
 
+	NewCentre bool `json:"new_centre,omitempty"` // of init: backups that were made with the node's keys do not prevent it
+
 	Version uint32        `json:"version,omitempty"` // of the key for secrets: the current one, as the operator has seen it
 	Overlap time.Duration `json:"overlap,omitempty"` // of a rotation
 	DryRun  bool          `json:"dry_run,omitempty"`
@@ -63,25 +65,40 @@ type PauseStatus struct {
 	Waiting  int       `json:"waiting"` // e-mails
 }
 
+// InitPath is the page with which parley init asks a node without data to create a centre.
+const InitPath = "/admin/init"
+
+// InitStatus is the answer of POST /admin/init.
+type InitStatus struct {
+	Waiting string `json:"waiting,omitempty"` // why the node has no centre yet; empty: it has one
+	Created bool   `json:"created"`           // this process has created the centre
+}
+
+// OperatorPage returns a page that answers only requests with the key of the data folder.
+func OperatorPage(key string, do func(context.Context, OperatorRequest) (any, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		var asked OperatorRequest
+		if !readRequest(w, r, &asked) {
+			return
+		}
+		if key == "" || subtle.ConstantTimeCompare([]byte(asked.Key), []byte(key)) != 1 {
+			const problem = "this node does not run on that data folder: give its folder with --data or --config"
+			http.Error(w, problem, http.StatusForbidden)
+			return
+		}
+		answer, err := do(r.Context(), asked)
+		if err != nil {
+			writeError(w, err)
+			return
+		}
+		writeJSON(w, answer)
+	}
+}
+
 func (s *Server) operatorPages() map[string]http.HandlerFunc {
 	o := s.opts.Operator
 	page := func(do func(context.Context, OperatorRequest) (any, error)) http.HandlerFunc {
-		return func(w http.ResponseWriter, r *http.Request) {
-			var asked OperatorRequest
-			if !readRequest(w, r, &asked) {
-				return
-			}
-			if o.Key == "" || subtle.ConstantTimeCompare([]byte(asked.Key), []byte(o.Key)) != 1 {
-				http.Error(w, "this node does not run on that data folder: give its folder with --data or --config", http.StatusForbidden)
-				return
-			}
-			answer, err := do(r.Context(), asked)
-			if err != nil {
-				writeError(w, err)
-				return
-			}
-			writeJSON(w, answer)
-		}
+		return OperatorPage(o.Key, do)
 	}
 	return map[string]http.HandlerFunc{
 		"POST /admin/link":  page(s.signInLink),

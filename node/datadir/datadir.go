@@ -10,7 +10,7 @@ import (
 	"parley/cluster/journal"
 )
 
-// Empty reports whether a data folder is missing, or contains only a node's keys and the addresses of other nodes.
+// Empty reports whether a data folder is missing, or has only files that journal.IsLeftover accepts.
 func Empty(dir string) (bool, error) {
 	entries, err := os.ReadDir(dir)
 	switch {
@@ -20,7 +20,7 @@ func Empty(dir string) (bool, error) {
 		return false, fmt.Errorf("data folder: %w", err)
 	}
 	for _, e := range entries {
-		if e.Name() != journal.KeysName && e.Name() != journal.NodesName {
+		if !journal.IsLeftover(e.Name()) {
 			return false, nil
 		}
 	}

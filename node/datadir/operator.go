@@ -34,6 +34,9 @@ func RemoveOperator(dir string) error {
 	return nil
 }
 
+// ErrNoNode is returned for a data folder on which no node runs.
+var ErrNoNode = errors.New("no node runs")
+
 // ReadOperator reads the file of a data folder. Its errors include the remedy.
 func ReadOperator(dir string) (o Operator, err error) {
 	data, err := os.ReadFile(filepath.Join(dir, journal.OperatorName))
@@ -42,7 +45,8 @@ func ReadOperator(dir string) (o Operator, err error) {
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return o, fmt.Errorf("no node runs on %s: start it, or give the data folder of a running node with --data or --config", dir)
+		return o, fmt.Errorf("%w on %s: start it, or give the data folder of a running node with --data or --config",
+			ErrNoNode, dir)
 	case errors.Is(err, fs.ErrPermission):
 		return o, fmt.Errorf("%s cannot be read: run the command as the user that runs the node", dir)
 	case err != nil:

@@ -25,6 +25,7 @@ type Server struct {
 	Version string                      // shown on the first page
 	Token   string                      // required for all pages except metrics and health; empty: none
 	More    map[string]http.HandlerFunc // further pages by their pattern
+	Early   map[string]http.HandlerFunc // like More, for pages that do not wait for Started
 	// Started is closed when Metrics and More are set; nil: they are.
 	Started chan struct{}
 }
@@ -113,6 +114,9 @@ func (s *Server) allPages() *http.ServeMux {
 // counts as down.
 func (s *Server) earlyPages() *http.ServeMux {
 	mux := http.NewServeMux()
+	for pattern, page := range s.Early {
+		mux.HandleFunc(pattern, page)
+	}
 	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
 	mux.HandleFunc("GET /readyz", s.readyz)
 	mux.HandleFunc("GET /debug/pprof/", pprof.Index)

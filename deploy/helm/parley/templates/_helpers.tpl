@@ -19,7 +19,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end -}}
 
-{{/* The first three pods create the cluster. Further pods do not change the arguments, so adding one restarts no other. */}}
+{{/* The first three pods form the cluster after parley init. Further pods do not change the arguments, so adding one restarts no other. */}}
 {{- define "parley.expect" -}}
 {{- min 3 (.Values.replicas | default 3) -}}
 {{- end -}}
