@@ -217,6 +217,7 @@ func (c *Cluster) reconnect(ctx context.Context) {
 				}
 			}
 		}
+		c.repeatDropped()
 		if err := c.register.tooOld(); err != nil && c.opts.Older != nil {
 			c.opts.Older(err)
 		}
@@ -259,11 +260,8 @@ func (c *Cluster) AddRecorded(all []Record) { c.register.addRecorded(all) }
 
 // SetVersion sets the cluster version that was read from the log, and informs the other nodes. The version never decreases.
 func (c *Cluster) SetVersion(version int) {
-	if !c.register.setVersion(version) {
-		return
-	}
-	if err := c.announce(); err != nil {
-		c.opts.Logger.Warn("member: the other nodes were not informed", "err", err)
+	if c.register.setVersion(version) {
+		c.announce()
 	}
 }
 
@@ -278,11 +276,24 @@ func (c *Cluster) SetUnindexed(shards ShardSet) {
 	_ = c.list.UpdateNode(time.Nanosecond) // its only error is the timeout, and the change is sent all the same
 }
 
-// announce sends what this node reports about itself, and waits for a short time until that is done.
-func (c *Cluster) announce() error {
+// announce sends what this node reports about itself, and waits for a short time until that is done. It is no error if
+// that takes longer, as when the process stalls or the other nodes are dead: memberlist goes on sending the change.
+func (c *Cluster) announce() {
 	c.updating.Lock()
 	defer c.updating.Unlock()
-	return c.list.UpdateNode(leaveWithin)
+	if err := c.list.UpdateNode(leaveWithin); err != nil {
+		c.opts.Logger.Warn("member: the other nodes are informed late", "err", err)
+	}
+}
+
+// repeatDropped announces this node again if memberlist has dropped its last change. memberlist does so without an
+// error if it refutes a report about this node at the same moment.
+func (c *Cluster) repeatDropped() {
+	if c.register.announced() || !c.updating.TryLock() {
+		return
+	}
+	defer c.updating.Unlock()
+	_ = c.list.UpdateNode(time.Nanosecond) // its only error is the timeout
 }
 
 // Version returns the highest cluster version that any node has reported, or 0 if there is none.
@@ -302,14 +313,12 @@ func (c *Cluster) Addr() string { return c.addr }
 func (c *Cluster) Admit(node id.ID, name string) error { return c.register.admit(node, name) }
 
 // Set changes what this node reports about itself: State, Health, Skewed, Birth and Client. It waits for a short time until the change
-// was sent.
+// was sent. It fails only if the description of the node cannot be encoded.
 func (c *Cluster) Set(change func(*Info)) error {
 	if _, err := c.register.set(change).encode(); err != nil {
 		return err
 	}
-	if err := c.announce(); err != nil {
-		return fmt.Errorf("member: inform the other nodes: %w", err)
-	}
+	c.announce()
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"log"
 	"log/slog"
 	"strings"
@@ -55,6 +56,15 @@ func (d *delegate) put(n *memberlist.Node) {
 	if info, err := decode(n.Name, n.Meta); err == nil {
 		d.r.put(Member{Info: info, Gossip: n.Address(), Alive: true})
 	}
+}
+
+// announced reports whether memberlist has what this node reports about itself.
+func (r *registry) announced() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	want, _ := r.mu.self.encode() // Cluster.Set reports the error
+	have, _ := r.mu.names[r.mu.self.Name].Info.encode()
+	return bytes.Equal(have, want)
 }
 
 // NotifyAlive accepts or refuses a node that was reported by gossip. Reports about this node are accepted, because memberlist
