@@ -98,6 +98,7 @@ func newGroup(h *Host, shard uint16, now time.Time) (*group, error) {
 
 // step passes one message to raft. A message that raft refuses is treated as lost.
 func (g *group) step(m *pb.Message) {
+	defer g.stopIfOutdated()
 	if err := g.rn.Step(m); err != nil {
 		g.h.opts.Logger.Debug("message refused", "shard", g.shard, "kind", m.GetType().String(), "err", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"strings"
 )
 
 // raftLog forwards the log messages of the raft library. Its Info messages about votes and elections become debug messages.
@@ -42,5 +43,8 @@ func (l raftLog) Panic(v ...any) {
 
 // Panicf is like Panic with a format.
 func (l raftLog) Panicf(f string, v ...any) {
+	if strings.HasPrefix(f, "tocommit(") { // raft has no error value for this
+		panic(lostEntries{})
+	}
 	panic(fmt.Sprintf("replica: shard %d: %s", l.shard, fmt.Sprintf(f, v...)))
 }
