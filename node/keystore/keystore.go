@@ -42,17 +42,26 @@ func (k Keys) Save() error {
 	return k.save()
 }
 
-// NodeName returns the configured name of the node, or the host's.
+// NodeName returns the configured name of the node, or one that is derived from the host's.
 func NodeName(conf config.Config) (string, error) {
-	name := conf.Name
-	if name == "" {
-		host, err := os.Hostname()
-		if err != nil {
-			return "", fmt.Errorf("this machine has no host name: name the node with --name: %w", err)
-		}
-		name = host
+	if conf.Name != "" {
+		return strings.ToLower(conf.Name), nil
 	}
-	return strings.ToLower(name), nil
+	host, err := os.Hostname()
+	if err != nil {
+		return "", fmt.Errorf("this machine has no host name: name the node with --name: %w", err)
+	}
+	return nameOfHost(host)
+}
+
+// nameOfHost returns the name of a node for a host name. Certificates allow no underscores, so they become hyphens.
+func nameOfHost(host string) (string, error) {
+	name := strings.ReplaceAll(strings.ToLower(host), "_", "-")
+	if !keys.ValidName(name) {
+		return "", fmt.Errorf("the host name %q cannot be the name of a node: name the node with --name, "+
+			"in at most 63 letters, digits, dots and hyphens", host)
+	}
+	return name, nil
 }
 
 // Find reads the node's keys. On loopback they are created when they are missing: the first node of a cluster creates

@@ -31,6 +31,9 @@ const backdate = 24 * time.Hour
 // names matches the valid names of nodes, which are host names with one or several labels.
 var names = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$`)
 
+// ValidName reports whether a node may have this name.
+func ValidName(name string) bool { return names.MatchString(name) }
+
 // Authority signs the certificates of the nodes of one cluster.
 type Authority struct {
 	cluster id.ID
