@@ -11,6 +11,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
 	"parley/service/backend"
@@ -36,12 +37,12 @@ func (n *Node) link(ctx context.Context, agent id.ID, invitation bool) (string, 
 	return n.url() + "/login#link=" + secret, nil
 }
 
-// FirstAdministrator creates the first agent of an empty centre and returns the sign-in link. It also returns a link while that administrator is
-// the only agent, and "" after that.
+// FirstAdministrator creates the first agent of an empty centre and returns the sign-in link. It also returns a link
+// while that administrator is the only agent and has never signed in, and "" after that.
 func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 	c := n.actors.Config()
 	if first := c.ByLogin(FirstLogin); first != nil && len(c.Agents) == 1 {
-		link, err := n.SignInLink(ctx, id.FromBytes(first.Id))
+		link, err := n.unclaimedLink(ctx, id.FromBytes(first.Id))
 		if err != nil { // such as a full disk, or a shard without a leader: the node can still serve the rest
 			n.log.Warn("no sign-in link was made for the administrator; parley admin link makes one", "err", err)
 		}
@@ -61,6 +62,19 @@ func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 		return "", fmt.Errorf("first administrator: %w", err)
 	}
 	return n.link(ctx, who, true) // this node's configuration may not have the agent yet
+}
+
+// unclaimedLink returns a sign-in link for the first administrator, or "" if somebody has signed in with that account.
+func (n *Node) unclaimedLink(ctx context.Context, agent id.ID) (string, error) {
+	link, err := n.SignInLink(ctx, agent) // before the check, because the first sign-in ends only the links that exist
+	if err != nil {
+		return "", err
+	}
+	view, err := n.actors.View(ctx, id.Ref{Kind: id.Agent, ID: agent})
+	if account, _ := view.(*agt.View); err != nil || account.GetSignedInAt() != 0 {
+		return "", err
+	}
+	return link, nil
 }
 
 // createAdministrator adds the agent with the login admin, in the name of the operator.

@@ -178,7 +178,7 @@ func (m *Machine) deactivate(o *outcome) {
 		o.event(&agt.Event{Body: &agt.Event_WentOffline{WentOffline: &agt.WentOffline{SignedOut: true}}})
 	}
 	m.closeTokens(o, nil)
-	m.voidLinks(o)
+	m.voidLinks(o, nil)
 	for _, r := range sortedKeys(m.reservations) {
 		o.gone(m.reservations[r], &conv.AgentGone{SignedOut: true, ForGood: true})
 	}

@@ -42,12 +42,12 @@ func (m *Machine) signOut(c *agt.SignOut, by event.Author, env *entity.Env) (ent
 			m.offline(o, &agt.WentOffline{SignedOut: true, By: supervisor, Say: c.Say})
 		}
 		m.closeTokens(o, nil)
-		m.voidLinks(o)
+		m.voidLinks(o, nil)
 		return o.Outcome, nil
 	}
 	if c.All {
 		m.closeTokens(o, nil)
-		m.voidLinks(o)
+		m.voidLinks(o, nil)
 	} else if m.tokens[string(c.TokenHash)] != nil {
 		o.event(&agt.Event{Body: &agt.Event_TokenClosed{TokenClosed: &agt.TokenClosed{TokenHash: c.TokenHash}}})
 	}
@@ -84,9 +84,13 @@ func (m *Machine) closeTokens(o *outcome, but []byte) {
 	}
 }
 
-// voidLinks invalidates earlier one-time links, because one of them may be in a mailbox that others can read.
-func (m *Machine) voidLinks(o *outcome) {
+// voidLinks invalidates earlier one-time links, because one of them may be in a mailbox that others can read. It passes
+// over the given one; nil invalidates all of them.
+func (m *Machine) voidLinks(o *outcome, but []byte) {
 	for _, k := range sortedKeys(m.links) {
+		if k == string(but) {
+			continue
+		}
 		o.event(&agt.Event{Body: &agt.Event_LinkRedeemed{LinkRedeemed: &agt.LinkRedeemed{Hash: []byte(k)}}})
 	}
 }
@@ -116,8 +120,17 @@ func (m *Machine) redeemLink(c *agt.RedeemLink, env *entity.Env) (entity.Outcome
 	}
 	o := m.begin(env)
 	o.event(&agt.Event{Body: &agt.Event_LinkRedeemed{LinkRedeemed: &agt.LinkRedeemed{Hash: c.Hash}}})
+	if m.awaitsFirstAdministrator(env) {
+		m.voidLinks(o, c.Hash)
+	}
 	m.addToken(o, &agt.OpenToken{TokenHash: c.TokenHash, ValidMs: c.ValidMs, Address: c.Address})
 	return o.Outcome, nil
+}
+
+// awaitsFirstAdministrator reports whether this agent is the only one of a new centre, and has never signed in. Each
+// node has then written a link to its log, and only the first person who uses one may get the centre.
+func (m *Machine) awaitsFirstAdministrator(env *entity.Env) bool {
+	return m.head.SignedInAt == 0 && len(env.Config.Agents) == 1 && env.Config.Agent(env.Self.ID).FullAdministrator()
 }
 
 // openToken starts a session after the gateway has checked the password or the single sign-on.
@@ -197,7 +210,7 @@ func (m *Machine) setPassword(c *agt.SetPassword, env *entity.Env) (entity.Outco
 	o := m.begin(env)
 	o.event(&agt.Event{Body: &agt.Event_PasswordSet{PasswordSet: &agt.PasswordSet{Encoded: c.Encoded}}})
 	m.closeTokens(o, c.Keep)
-	m.voidLinks(o)
+	m.voidLinks(o, nil)
 	if m.tokens[string(c.Keep)] == nil && m.head.Presence != agt.Presence_OFFLINE {
 		m.offline(o, &agt.WentOffline{SignedOut: true})
 	}

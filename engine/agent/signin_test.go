@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/engine/agent"
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/msg/agt"
@@ -38,6 +39,28 @@ func signOut(token byte, all bool) *agt.Command {
 
 func has(s *stage.Stage, token byte) bool {
 	return s.Machine.(*agent.Machine).Has(hash(token), s.Now.UnixMilli())
+}
+
+// Each node of a new centre prints a link for the administrator. The first one that is used ends the others.
+func TestFirstAdministratorSignsInOnce(t *testing.T) {
+	s := begin()
+	s.Config.Agents[ana].Role = centre.Role_ADMINISTRATOR
+	delete(s.Config.Agents, boss)
+	must(t, s, event.System, issue(1, time.Hour))
+	must(t, s, event.System, issue(2, time.Hour))
+	must(t, s, event.Author{}, redeem(1, 1))
+	if _, err := s.Command(event.Author{}, redeem(2, 2)); !errors.Is(err, agent.ErrLinkInvalid) {
+		t.Fatalf("the link of another node: %v", err)
+	}
+
+	// Later links were asked for one by one.
+	must(t, s, event.System, issue(3, time.Hour))
+	must(t, s, event.System, issue(4, time.Hour))
+	must(t, s, event.Author{}, redeem(3, 3))
+	must(t, s, event.Author{}, redeem(4, 4))
+	if err := s.Check(); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func TestLinkOpensOneSession(t *testing.T) {
