@@ -17,6 +17,7 @@ import (
 	"parley/cluster/journal"
 	"parley/node"
 	"parley/node/config"
+	"parley/node/datadir"
 	"parley/node/ops"
 	"parley/node/recovery"
 )
@@ -58,7 +59,9 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	r, err := recovery.Run(ctx, recovery.Options{Config: conf, Store: store, DryRun: c.DryRun, Now: wallClock, Rand: rand.Reader, Logger: log})
-	if err = errors.Join(err, store.Close()); err != nil {
+	err = errors.Join(err, store.Close())
+	_, notGiven := datadir.GiveToOwner(conf.Data) // a dry run writes files too
+	if err = errors.Join(err, notGiven); err != nil {
 		return err
 	}
 	if c.JSON {

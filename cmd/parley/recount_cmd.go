@@ -15,6 +15,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 	"parley/node/config"
+	"parley/node/datadir"
 	"parley/node/recount"
 )
 
@@ -34,7 +35,7 @@ type recountCmd struct {
 	JSON      bool          `name:"json" help:"Print one JSON object."`
 }
 
-func (c *recountCmd) Run(_ context.Context, s streams) error {
+func (c *recountCmd) Run(_ context.Context, s streams) (err error) {
 	loaded, err := loadConfig(c.Config, c.Flags)
 	if err != nil {
 		return err
@@ -50,6 +51,10 @@ func (c *recountCmd) Run(_ context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	defer func() { // opening the log writes files
+		_, notGiven := datadir.GiveToOwner(dir)
+		err = errors.Join(err, notGiven)
+	}()
 	if c.Metric == "states" {
 		return c.states(store, s)
 	}

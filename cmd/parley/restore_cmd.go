@@ -18,6 +18,7 @@ import (
 	"parley/engine/msg/era"
 	"parley/node/admin"
 	"parley/node/config"
+	"parley/node/datadir"
 	"parley/node/keystore"
 )
 
@@ -167,6 +168,13 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		if err != nil {
 			return fmt.Errorf("keys of the new cluster: %w. On loopback parley serve creates them", err)
 		}
+	}
+	onlyRoot, err := datadir.GiveToOwner(data)
+	if err != nil {
+		return err
+	}
+	if onlyRoot {
+		fmt.Fprintf(s.Err, "The files belong to root. If the node runs as another user, run: chown -R USER: %s\n", data)
 	}
 	out := restoreOutput{
 		Data: data, Cluster: made.Cluster.String(), Node: made.Node.String(), From: made.Manifest.Cluster, As: made.At, Missing: made.Missing,
