@@ -78,6 +78,22 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 		o.Logger.Warn(`leave out --join "": this centre exists, and after the loss of its data folder ` +
 			"the same command would create another one")
 	}
+	stopTraces := startTraces(&o)
+	defer stopTraces()
+	for {
+		if err := c.run(ctx, s, o); !errors.Is(err, errIndexDamaged) {
+			return err
+		}
+		o.AwaitInit = true
+	}
+}
+
+// errIndexDamaged ends a run of a node that has to be started again, because only its start rebuilds an index.
+var errIndexDamaged = errors.New("an index is damaged")
+
+// run starts a node, and stops it when ctx ends or when one of its indexes is found to be damaged.
+func (c *serveCmd) run(ctx context.Context, s streams, o node.Options) (err error) {
+	conf := o.Config
 	// Without --demo the site stays closed and answers 404, where the gateway would send the page of the console.
 	site := server.NewSite(o.Logger)
 	o.Middleware = site.Middleware
@@ -87,8 +103,6 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 	if c.Demo {
 		o.Config.PublicURL = listen.PublicURL(conf, o.Clients.Addr()) // for the links of e-mails
 	}
-	stopTraces := startTraces(&o)
-	defer stopTraces()
 	n, err := node.Start(ctx, o)
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) { // it was stopped while it waited for other nodes
 		return nil
@@ -96,7 +110,22 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 	if err != nil {
 		return err
 	}
-	return errors.Join(c.serve(ctx, s, n, site), n.Stop())
+	serving, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	go func() {
+		if index := n.Core().AwaitDamage(serving); index != "" {
+			o.Logger.Warn("the node stops and starts again, to rebuild a damaged index", "index", index)
+			stop(errIndexDamaged)
+		}
+	}()
+	err = errors.Join(c.serve(serving, s, n, site), n.Stop())
+	if ctx.Err() != nil || !errors.Is(context.Cause(serving), errIndexDamaged) {
+		return err
+	}
+	if err != nil {
+		o.Logger.Warn("the node has stopped with an error", "err", err)
+	}
+	return errIndexDamaged
 }
 
 // serve prints the addresses of the node, and returns when ctx ends.

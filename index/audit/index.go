@@ -85,6 +85,9 @@ func Open(o Options) (*Index, error) {
 // Close waits for queries and closes the store. The feed must have ended.
 func (x *Index) Close() error { return x.store.Close() }
 
+// Damaged is store.Store.Damaged.
+func (x *Index) Damaged() <-chan struct{} { return x.store.Damaged() }
+
 // Name implements feed.Index.
 func (x *Index) Name() string { return Name }
 

@@ -116,6 +116,9 @@ func (x *Index) Close() error {
 	return x.store.Close()
 }
 
+// Damaged is store.Store.Damaged.
+func (x *Index) Damaged() <-chan struct{} { return x.store.Damaged() }
+
 // Name implements feed.Index.
 func (x *Index) Name() string { return Name }
 

@@ -32,7 +32,8 @@ type Options struct {
 
 // Store is one index on disk. Methods are safe for concurrent use.
 type Store struct {
-	db *pebble.DB
+	db     *pebble.DB
+	damage *damage
 
 	purger *pebblepurge.Purger
 	marks  atomic.Uint64 // number of the last mark; see purge.go
@@ -68,10 +69,15 @@ const (
 )
 
 func open(o Options) (*Store, error) {
+	d := &damage{fs: o.FS, dir: o.Dir, log: o.Logger, found: make(chan struct{})}
+	if d.marked() {
+		return nil, errors.New("damage was found in it")
+	}
 	options := &pebble.Options{
 		FS: freshfs.FS{FS: o.FS}, MaxOpenFiles: 100, FormatMajorVersion: pebble.FormatNewest, Logger: quiet{o.Logger},
 		MemTableSize: memTableBytes, CacheSize: cmp.Or(o.Cache, cacheBytes) + 2*memTableBytes, // Pebble subtracts the memtable and the next one
 	}
+	options.EventListener = &pebble.EventListener{DataCorruption: d.record}
 	options.Levels[0].BlockSize = o.BlockBytes
 	options.Levels[0].FilterPolicy = bloom.FilterPolicy(10)                    // also of the levels below; each new conversation is looked up and not found
 	options.Levels[len(options.Levels)-1].FilterPolicy = pebble.NoFilterPolicy // Get does not read those of the last level
@@ -83,7 +89,7 @@ func open(o Options) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("index store: open %s: %w", o.Dir, err)
 	}
-	s := &Store{db: db, purger: purger}
+	s := &Store{db: db, damage: d, purger: purger}
 	stamp, err := s.Get(stampKey)
 	switch {
 	case err != nil:
@@ -189,7 +195,7 @@ func (b *Batch) commit(o *pebble.WriteOptions) error {
 }
 
 // Close closes the store. Nothing may use it after that.
-func (s *Store) Close() error { return s.db.Close() }
+func (s *Store) Close() error { return errors.Join(s.db.Close(), s.damage.discard()) }
 
 // quiet keeps Pebble's messages about its own work out of the log of the node.
 type quiet struct{ log *slog.Logger }

@@ -11,6 +11,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/id"
 	"parley/engine/msg/era"
+	"parley/index/audit"
 	"parley/index/list"
 	"parley/index/report"
 	"parley/index/search"
@@ -46,6 +47,7 @@ type Core struct {
 	Feed    *feed.Feed  // nil without indexes
 	List    *list.Index // nil without indexes
 	reports *report.Index
+	audit   *audit.Index
 	Search  *search.Index // nil without indexes
 
 	host    Host

@@ -107,6 +107,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) error {
 	if err != nil {
 		return err
 	}
+	c.audit = auditLog
 	a.ListsOpen = func(contact id.ID) bool { return c.List.HasOpen(contact, shards()) }
 
 	logger := cmp.Or(a.Logger, slog.New(slog.DiscardHandler))
@@ -116,12 +117,31 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) error {
 	return nil
 }
 
-// openIndex opens an index on a goroutine of the group. After an error, *into is nil.
+// openIndex opens an index on a goroutine of the group. After an error, *into is nil. An index that finds damage
+// while it opens has removed its store, so there is a second attempt.
 func openIndex[I, O any](g *errgroup.Group, into **I, open func(O) (*I, error), options O) {
 	g.Go(func() (err error) {
 		*into, err = open(options)
+		if err != nil {
+			*into, err = open(options)
+		}
 		return err
 	})
+}
+
+// AwaitDamage waits until damage is found in an index that is rebuilt only when it is opened again, and returns its name.
+// It returns "" when ctx ends. The search index rebuilds itself. The Core must have indexes.
+func (c *Core) AwaitDamage(ctx context.Context) string {
+	select {
+	case <-c.List.Damaged():
+		return list.Name
+	case <-c.reports.Damaged():
+		return report.Name
+	case <-c.audit.Damaged():
+		return audit.Name
+	case <-ctx.Done():
+		return ""
+	}
 }
 
 // facts answers index.Facts.
