@@ -112,8 +112,9 @@ const (
 
 // dial is Dial with the options Events, Received, Sent and DialContext. within bounds the handshake.
 func dial(ctx context.Context, base, query string, hello any, o SessionOptions, within time.Duration) (*Conn, *greeting, error) {
+	connect := func(ctx context.Context, _, _ string) (net.Conn, error) { return DialGateway(ctx, base, o.DialContext) }
 	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: within, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
-		NetDialContext: o.DialContext}
+		NetDialContext: connect, NetDialTLSContext: connect}
 	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws"+query, http.Header{"Origin": {base}})
 	if err != nil {
 		if resp != nil {

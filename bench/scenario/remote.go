@@ -4,13 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
-	"parley/bench/people"
+	"parley/client"
 	"parley/internal/backoff"
 )
 
@@ -45,6 +44,8 @@ func WhileReachable(ctx context.Context, gateways []string, run func(context.Con
 }
 
 func accepts(ctx context.Context, gateway string) bool {
-	conn, err := (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "tcp", people.HostPort(gateway))
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	conn, err := client.DialGateway(ctx, gateway, nil)
 	return err == nil && conn.Close() == nil
 }

@@ -3,7 +3,7 @@ package scenario
 import (
 	"bufio"
 	"bytes"
-	"crypto/tls"
+	"context"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
@@ -13,7 +13,6 @@ import (
 	"time"
 	"uuid"
 
-	"parley/bench/people"
 	"parley/client"
 )
 
@@ -36,18 +35,26 @@ const upgradeRequest = "GET %s HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nCon
 // newcomerReaders have room for the largest frame that a new customer gets.
 var newcomerReaders = sync.Pool{New: func() any { return bufio.NewReaderSize(nil, 4096) }}
 
+// dialBriefly opens a connection whose port is free as soon as it is closed. Connections in TIME_WAIT would use up the
+// ports.
+func dialBriefly(ctx context.Context, network, address string) (net.Conn, error) {
+	conn, err := (&net.Dialer{KeepAlive: -1}).DialContext(ctx, network, address)
+	if err == nil {
+		_ = conn.(*net.TCPConn).SetLinger(0)
+	}
+	return conn, err
+}
+
 // start makes one attempt. Errors: *client.Error, and those of the connection.
 func (n newcomer) start() (conv string, err error) {
-	conn, err := (&net.Dialer{Timeout: answerWithin, KeepAlive: -1}).Dial("tcp", people.HostPort(n.gateway))
+	ctx, cancel := context.WithTimeout(context.Background(), answerWithin)
+	defer cancel()
+	conn, err := client.DialGateway(ctx, n.gateway, dialBriefly)
 	if err != nil {
 		return "", err
 	}
 	defer conn.Close()
-	_ = conn.(*net.TCPConn).SetLinger(0) // or connections in TIME_WAIT would use up the ports
-	at, _ := url.Parse(n.gateway)        // the flag was checked
-	if at.Scheme == "https" {
-		conn = tls.Client(conn, &tls.Config{ServerName: at.Hostname()})
-	}
+	at, _ := url.Parse(n.gateway) // the flag was checked
 	_ = conn.SetReadDeadline(time.Now().Add(answerWithin))
 	in := newcomerReaders.Get().(*bufio.Reader)
 	defer newcomerReaders.Put(in)

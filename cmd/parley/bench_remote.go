@@ -16,6 +16,12 @@ import (
 type remoteFlags struct {
 	URL   []string `help:"Gateways of a running cluster, or its load balancer, separated by commas. The run counts in none of its reports. Default: start a temporary one." placeholder:"URL"`
 	Token string   `help:"API key or session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
+	networkFlags
+}
+
+// networkFlags are the flags of the commands of bench that connect to a running cluster.
+type networkFlags struct {
+	Config string `help:"Configuration file of a node, for its proxy and its certificate authorities." placeholder:"FILE" env:"PARLEY_CONFIG"`
 }
 
 // check checks the values of --url, and the flags that depend on it.
@@ -45,6 +51,9 @@ func (f remoteFlags) connect(ctx context.Context, name string, r runner.Runner) 
 	}
 	if err := f.check(r); err != nil {
 		return t, usageError{fmt.Errorf("bench %s: %w", name, err)}
+	}
+	if err := useNetwork(f.Config); err != nil {
+		return t, fmt.Errorf("bench %s: %w", name, err)
 	}
 	t = loadgen.Target{Token: f.Token, Balanced: true, Borrowed: true}
 	for _, address := range f.URL {

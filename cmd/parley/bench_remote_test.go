@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"encoding/json"
 	"io"
+	"net/http/httputil"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,6 +17,7 @@ import (
 	"parley/bench/loadgen"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/testlevel"
 )
 
@@ -161,5 +164,36 @@ func TestTwoGeneratorsShareACopyOfTheCentre(t *testing.T) {
 	do(t, err)
 	if sum.Agents != 20 || sum.Arrivals < 10 || sum.Audited == 0 || sum.Lost+sum.Failed > 0 {
 		t.Errorf("the parts had %d agents and %+v", sum.Agents, sum.Counts)
+	}
+}
+
+// Only the proxy reaches the centre's address, whose certificate is from a private authority.
+func TestBenchTakesTheProxyAndTheAuthority(t *testing.T) {
+	t.Parallel()
+	c := startBorrowedCentre(t)
+	node, err := url.Parse(c.api.Gateways[0])
+	do(t, err)
+	proxy := outgoingtest.StartProxy(t, httputil.NewSingleHostReverseProxy(node))
+	authority := "PARLEY_OUTGOING_CA_FILE=" + configFile(t, string(proxy.Authority))
+	setting, variable := "PARLEY_OUTGOING_PROXY="+proxy.URL, "HTTPS_PROXY="+proxy.URL
+	run := "run " + configFile(t, "agents: 2\ndialogues: {pace: 20ms}\nstages: [{hold: 1s, rate: 8/s}]\n"+untimed)
+	for _, tt := range []struct {
+		args string
+		env  []string
+		want string
+	}{
+		{run, []string{setting, authority}, "PASSED"},
+		{run, []string{variable, authority}, "PASSED"},
+		{"surge --conversations 1 --capacity 2 --duration 1s", []string{setting, authority}, "told to wait, 0 failed"},
+		{"clean", []string{setting, authority}, "No load test has left"},
+		{"clean", []string{setting}, "unknown authority. Name the file"},
+	} {
+		args := slices.Concat([]string{"bench"}, strings.Fields(tt.args), []string{"--url", "https://chat.example.com"})
+		command := exec.CommandContext(t.Context(), "parley", args...)
+		command.Env = append(os.Environ(), "NO_PROXY=", "no_proxy=", "PARLEY_TOKEN="+c.api.Token)
+		command.Env = append(command.Env, tt.env...)
+		if out, err := command.CombinedOutput(); !strings.Contains(string(out), tt.want) {
+			t.Errorf("%s with %s: %v\n%s", tt.args, tt.env, err, out)
+		}
 	}
 }

@@ -146,10 +146,11 @@ func (c *benchReportCmd) Run(s streams) error {
 type benchCleanCmd struct {
 	URL   []string `required:"" help:"Gateways of the cluster, or its load balancer, separated by commas." placeholder:"URL"`
 	Token string   `help:"API key or session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
+	networkFlags
 }
 
 func (c *benchCleanCmd) Run(ctx context.Context, s streams) error {
-	target, err := remoteFlags{c.URL, c.Token}.connect(ctx, "clean", runner.Runner{})
+	target, err := remoteFlags{c.URL, c.Token, c.networkFlags}.connect(ctx, "clean", runner.Runner{})
 	if err != nil {
 		return err
 	}

@@ -58,6 +58,15 @@ func NewTransport(o Options, adjust func(*http.Transport)) *Transport {
 	return t
 }
 
+// For returns the transport that serves an address, for a WebSocket that must take the same proxy and authorities. It
+// does not check the host, so it is only for the option Trusted.
+func (t *Transport) For(to *url.URL) *http.Transport {
+	if t.proxy.Serves(to) {
+		return t.proxied
+	}
+	return t.direct
+}
+
 // RoundTrip implements http.RoundTripper. Errors: *RefusedError, *ProxyError, and those of http.Transport.
 func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if !t.proxy.Serves(req.URL) {
