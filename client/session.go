@@ -43,6 +43,7 @@ type Note struct {
 	Code    string        // of a refusal
 	Conv    string        // TooOld
 	Away    time.Duration // Resumed, Moved: since the connection before ended
+	Err     error         // Lost: why a connection could not be made; nil if one has ended, or the session has
 }
 
 // What happened.
@@ -259,7 +260,11 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 			s.halt(err)
 			return nil
 		}
-		s.o.Noted(Note{What: Lost, Gateway: s.Gateway()})
+		note := Note{What: Lost, Gateway: s.Gateway()}
+		if s.ctx.Err() == nil {
+			note.Err = err
+		}
+		s.o.Noted(note)
 		back = Resumed // it is not where Move said
 		failure = err
 	}

@@ -90,34 +90,52 @@ func (c *copier) dropUnserved() error {
 	return nil
 }
 
-// readDay reads the arrivals of each queue.
+// readDay reads the arrivals of each queue, and how long its chats were.
 func (c *copier) readDay(ctx context.Context, asked *Copy) error {
 	day, err := c.findDay(ctx, asked.Day)
 	if err != nil {
 		return err
 	}
 	date, chats := day.Format(time.DateOnly), 0.0
+	var open []float64 // chats with agents, in each half hour
+	var all pastChats
+	byQueue := map[string]pastChats{}
 	for i, q := range c.Queues {
 		c.progress("reading the arrivals", i, len(c.Queues))
 		var past protocol.IntradayOK
 		if err := c.read(ctx, "intraday", protocol.Intraday{Date: date, Queue: q.ID}, &past, &past.Partial); err != nil {
 			return err
 		}
-		var sum float64
+		var sum, handled float64
+		var own pastChats
 		for n, interval := range past.Intervals {
 			if n == len(c.day) {
-				c.day = append(c.day, 0)
+				c.day, open = append(c.day, 0), append(open, 0)
 			}
+			work := time.Duration(interval.Handled) * time.Duration(interval.HandleMS) * time.Millisecond
+			open[n] += work.Seconds() / halfHour.Seconds()
+			own.work += work
+			handled += float64(interval.Handled)
 			c.day[n] += asked.Factor * float64(interval.Arrivals) / halfHour.Seconds()
 			sum += float64(interval.Arrivals)
+		}
+		own.chats = min(handled, sum) // a chat that is passed on is handled twice
+		if err := c.readMessages(ctx, q.ID, day, &own); err != nil {
+			return err
 		}
 		if err := c.addDemands(ctx, q.ID, day, sum); err != nil {
 			return err
 		}
+		all.add(own)
+		byQueue[q.ID] = own
 		chats += sum
 	}
 	if chats == 0 {
 		return fmt.Errorf("no chat waited for an agent on %s", date)
+	}
+	c.peak, c.lengths = slices.Max(open), map[string]chatLength{}
+	for queue, own := range byQueue {
+		c.lengths[queue] = own.length(all.length(chatLength{}))
 	}
 	c.day = c.day[slices.IndexFunc(c.day, func(rate float64) bool { return rate > 0 }):]
 	for c.day[len(c.day)-1] == 0 {
@@ -125,8 +143,22 @@ func (c *copier) readDay(ctx context.Context, asked *Copy) error {
 	}
 	c.origin = fmt.Sprintf("%s had %.0f chats within %s. Its busiest half hour times %g is %s.",
 		date, chats, formatDuration(time.Duration(len(c.day))*halfHour), asked.Factor, formatRate(slices.Max(c.day)))
-	c.progress(c.origin, 0, 0)
+	if mean := all.length(chatLength{}); mean.messages > 0 {
+		c.origin += fmt.Sprintf(" On average a chat had %.0f messages, and was with agents for %s.",
+			mean.messages, formatDuration(mean.duration.Round(time.Second)))
+	}
 	return nil
+}
+
+// readMessages adds how many messages the chats of a queue had that ended on a day.
+func (c *copier) readMessages(ctx context.Context, queue string, day time.Time, to *pastChats) error {
+	rows, err := c.report(ctx, protocol.Report{Metric: "messages", Queue: queue, By: "style"}, day, day.AddDate(0, 0, 1))
+	for _, row := range rows {
+		if row.Key != "ticket" && row.Messages != nil {
+			to.addMessages(row)
+		}
+	}
+	return err
 }
 
 // read repeats a query while its answer is partial, as it is for some time after a node has started.
@@ -161,9 +193,8 @@ func (c *copier) busiestDay(ctx context.Context, today time.Time) (time.Time, er
 	counts := map[int64]uint64{}
 	for i, q := range c.Queues {
 		c.progress("looking for the busiest day", i, len(c.Queues))
-		rows, err := c.volume(
-			ctx, protocol.Report{Queue: q.ID, Interval: "day"}, today.AddDate(0, 0, -busiestWithin), today,
-		)
+		days := protocol.Report{Metric: "volume", Queue: q.ID, Interval: "day"}
+		rows, err := c.report(ctx, days, today.AddDate(0, 0, -busiestWithin), today)
 		if err != nil {
 			return today, err
 		}
@@ -183,8 +214,8 @@ func (c *copier) busiestDay(ctx context.Context, today time.Time) (time.Time, er
 	return time.UnixMilli(busiest).In(today.Location()), nil
 }
 
-func (c *copier) volume(ctx context.Context, r protocol.Report, since, until time.Time) ([]protocol.ReportRow, error) {
-	r.Metric, r.Since, r.Until = "volume", since.UnixMilli(), until.UnixMilli()
+func (c *copier) report(ctx context.Context, r protocol.Report, since, until time.Time) ([]protocol.ReportRow, error) {
+	r.Since, r.Until = since.UnixMilli(), until.UnixMilli()
 	var report protocol.ReportOK
 	err := c.read(ctx, "report", r, &report, &report.Partial)
 	return report.Rows, err
@@ -202,7 +233,8 @@ func (c *copier) addDemands(ctx context.Context, queue string, day time.Time, ch
 	}
 	rest := chats
 	if len(topics) > 0 && chats > 0 {
-		rows, err := c.volume(ctx, protocol.Report{Queue: queue, By: "topic"}, day, day.AddDate(0, 0, 1))
+		byTopic := protocol.Report{Metric: "volume", Queue: queue, By: "topic"}
+		rows, err := c.report(ctx, byTopic, day, day.AddDate(0, 0, 1))
 		if err != nil {
 			return err
 		}

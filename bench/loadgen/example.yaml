@@ -30,3 +30,5 @@ thresholds:
   routing: p99 < 500ms          # until an agent with room has the offer
   wait: p95 < 10s               # until an agent has accepted
   refusals: < 1%
+  availability: 99.9%           # at least: connections and messages that succeed within 1s
+  abandoned: < 1%               # customers who got no agent

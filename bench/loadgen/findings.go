@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/gateway/protocol"
 )
@@ -26,6 +27,10 @@ func (r *Result) findings(missed []Threshold) (all []string) {
 	}
 	all = append(all, r.firstToGiveWay(missed)...)
 	all = append(all, r.gaps()...)
+	if r.unserved() > 0 {
+		all = append(all, fmt.Sprintf("%d of %d customers got no agent: %d gave up, and %d still waited at the end.",
+			r.unserved(), r.Arrivals, r.Abandoned, r.StillWaiting))
+	}
 	for _, code := range slices.Sorted(maps.Keys(r.RefusedBy)) {
 		if why := refusalCauses[code]; why != "" {
 			all = append(all, fmt.Sprintf("%d attempts were refused with %s: %s.", r.RefusedBy[code], code, why))
@@ -56,8 +61,12 @@ func (s Sample) exceeds(t Threshold) (known, beyond bool) {
 	switch t.Figure {
 	case refusals:
 		return true, s.Refused > 0
+	case availability:
+		return true, s.Slow+s.FailedConnections > 0
 	case abandoned:
 		return s.Abandoned > 0, true
+	case wait:
+		return s.Abandoned > 0 || s.P99[wait] > 0, s.Abandoned > 0 || s.P99[wait] >= t.Limit
 	}
 	return s.P99[t.Figure] > 0, s.P99[t.Figure] >= t.Limit
 }
@@ -92,8 +101,14 @@ func (r *Result) firstToGiveWay(missed []Threshold) []string {
 	if len(missed) == 0 {
 		return nil
 	}
-	first := slices.MinFunc(missed, func(a, b Threshold) int { return r.exceededAt(a) - r.exceededAt(b) })
-	second := r.exceededAt(first)
+	since := func(t Threshold) int {
+		if t.Figure == availability { // a step is known to be slow only when it ends
+			return r.delayedSince(r.exceededAt(t))
+		}
+		return r.exceededAt(t)
+	}
+	first := slices.MinFunc(missed, func(a, b Threshold) int { return since(a) - since(b) })
+	second := since(first)
 	s := r.Timeline[second]
 	text := fmt.Sprintf("First to give way: %s, at %s, with %s and %d open conversations.",
 		first.Figure, clock(second), formatRate(s.Planned), s.Open)
@@ -105,11 +120,12 @@ func (r *Result) firstToGiveWay(missed []Threshold) []string {
 			}
 		}
 	}
-	staffing := first.Figure == wait || first.Figure == abandoned
+	inGap := slices.ContainsFunc(r.findGaps(), func(g gap) bool { return g.from <= second && second <= g.to })
+	staffing := (first.Figure == wait || first.Figure == abandoned) && !inGap
 	switch {
 	case busiest.Gone:
 		text += fmt.Sprintf(" The node %s was gone.", busiest.Name)
-	case staffing && busiest.CPU < busyPercent && s.P99[routing] < s.P99[wait]/2:
+	case staffing && busiest.CPU < busyPercent && s.P99[routing] < max(s.P99[wait]/2, measure.OfferLimit):
 		text += " The agents had no room, while routing was fast: it takes more agents, not more nodes."
 	case busiest.Name != "":
 		text += fmt.Sprintf(" The busiest node was %s, at %.0f %% of its CPU.", busiest.Name, busiest.CPU)
@@ -129,7 +145,13 @@ func (r *Result) goneAt(name string, second int) bool {
 	return false
 }
 
-// gap is a period in which clients were cut off or a node died.
+// delayedSince returns the second in which the longest delay began that has ended in a second.
+func (r *Result) delayedSince(second int) int {
+	s, middle := r.Timeline[second], float64(second)+0.5
+	return max(0, int(middle-max(s.Away, s.SlowestAck)/1000))
+}
+
+// gap is a period in which clients were cut off, could not connect or had to wait, or in which a node died.
 type gap struct {
 	from, to int // seconds
 	Sample       // their sum
@@ -149,10 +171,10 @@ func (r *Result) findGaps() (all []gap) {
 			}
 			wasAlive[n.Name] = !n.Gone
 		}
-		if s.Cut == 0 && died == nil {
+		if s.Cut+s.Slow+s.FailedConnections == 0 && died == nil {
 			continue
 		}
-		from := max(0, second-int(s.Away/1000))
+		from := r.delayedSince(second)
 		if len(all) == 0 || from > all[len(all)-1].to+calmSeconds {
 			all = append(all, gap{from: from})
 		}
@@ -168,6 +190,19 @@ func (r *Result) findGaps() (all []gap) {
 	return all
 }
 
+// longestPause returns the most seconds in a row of a gap that had open conversations and no delivered message.
+func (r *Result) longestPause(g gap) (longest int) {
+	seconds := 0
+	for _, s := range r.Timeline[g.from : g.to+1] {
+		seconds++
+		if s.Messages > 0 || s.Open == 0 {
+			seconds = 0
+		}
+		longest = max(longest, seconds)
+	}
+	return longest
+}
+
 func (r *Result) gaps() (all []string) {
 	const most = 5
 	gaps := r.findGaps()
@@ -176,8 +211,17 @@ func (r *Result) gaps() (all []string) {
 		if g.died != nil {
 			text += fmt.Sprintf(" the node %s was gone,", strings.Join(g.died, " and "))
 		}
+		if pause := r.longestPause(g); pause > 1 {
+			text += fmt.Sprintf(" no message got through for %d s,", pause)
+		}
 		if g.Cut > 0 {
 			text += fmt.Sprintf(" %d clients were cut off for up to %s,", g.Cut, formatMS(g.Away))
+		}
+		if g.FailedConnections > 0 {
+			text += fmt.Sprintf(" %d attempts to connect failed,", g.FailedConnections)
+		}
+		if g.Slow > 0 {
+			text += fmt.Sprintf(" %d steps took over %s,", g.Slow, formatDuration(people.AvailableWithin))
 		}
 		all = append(all, fmt.Sprintf("%s and the slowest acknowledgement took %s.", text, formatMS(g.SlowestAck)))
 	}

@@ -183,6 +183,19 @@ func (g *Generator) Arrive(
 	}
 }
 
+// pollEvery is how often a generator looks whether the last customers of a measurement are done.
+const pollEvery = 10 * time.Millisecond
+
+// AwaitDueMessages waits until the customers of Connect have completed the messages that are due by now. Latencies
+// that are read earlier leave out the messages that a stalled server holds up.
+func (g *Generator) AwaitDueMessages(ctx context.Context) {
+	now := time.Now()
+	for _, c := range g.Customers {
+		for c.Owes(now) && backoff.Sleep(ctx, pollEvery) {
+		}
+	}
+}
+
 // Finish waits until all customers and tasks have ended.
 func (g *Generator) Finish() { g.running.Wait() }
 

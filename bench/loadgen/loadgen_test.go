@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -42,7 +43,9 @@ func TestFaultsNameTheirLine(t *testing.T) {
 		"agents: 4\nstages:\n  - hold: 30\n":  "s.yaml:3: hold is a duration with its unit",
 		"agents: 4\nstages:\n  - ramp: 30s\n": "s.yaml:3: rate is missing",
 		"agents: 4\nstages:\n  - replay: 1h":  "s.yaml:3: replay and peak need a past day",
-		"agents: 4\nagents: 5\n":              "s.yaml:2: mapping key \"agents\" already defined",
+		"agents: 4\n" + stages + "thresholds:\n  availability: < 99%":   "s.yaml:6: availability is a share",
+		"agents: 4\n" + stages + "thresholds:\n  availability: > 99%\n": "s.yaml:6: in YAML, a value cannot begin with >",
+		"agents: 4\nagents: 5\n":                                     "s.yaml:2: mapping key \"agents\" already defined",
 		"agents: 4\n" + strings.Replace(stages, "1/s", "5", 1):       "s.yaml:4: rate is a number of new conversations",
 		"agents: 4\n" + stages + "thresholds:\n  routing: p99 < 250": "s.yaml:6: routing is a percentile and a duration",
 	} {
@@ -108,7 +111,7 @@ func someResult(part int, slow ...string) *Result {
 		Scenario: "run", Name: "Test", Parts: []int{part}, Of: 2, Arrivals: 50,
 		Thresholds: []Threshold{
 			{acknowledgement, 99, 100},
-			scheduleThreshold,
+			{generator, 99, 100},
 		}, Histograms: map[string]*measure.Latencies{},
 	}
 	for _, figure := range latencyFigures {
@@ -168,4 +171,81 @@ func TestVerdictOfParts(t *testing.T) {
 	wantText(t, merged(t, someResult(1), late), "FAILED")
 	wantText(t, merged(t, someResult(1), other), "parts of different scenarios")
 	wantText(t, merged(t, someResult(1), someResult(1)), "use --baseline")
+}
+
+// smallPart has 20 acknowledgements, of which some are slow, and a third of the arrivals.
+func smallPart(number, slow int) *Result {
+	r := someResult(number)
+	r.Of, r.Share = 3, 1.0/3
+	r.Histograms[acknowledgement].Reset()
+	for i := range 20 {
+		took := time.Millisecond
+		if i < slow {
+			took = time.Second
+		}
+		r.Histograms[acknowledgement].Add(took)
+	}
+	return r
+}
+
+func TestAPartFailsOnlyIfTheWholeRunMust(t *testing.T) {
+	for _, tt := range []struct {
+		slow        int
+		part, whole string
+	}{{0, "PASSED", "PASSED"}, {1, "UNDECIDED", "PASSED"}, {2, "FAILED", "FAILED"}} {
+		part := smallPart(1, tt.slow)
+		part.Conclude()
+		wantText(t, part.Verdict.Title, tt.part)
+		wantText(t, merged(t, part, smallPart(2, 0), smallPart(3, 0)), tt.whole+": Test")
+	}
+	wantText(t, merged(t, smallPart(1, 1), smallPart(2, 1), smallPart(3, 1)), "FAILED: Test")
+
+	for name, change := range map[string]func(*Result){
+		"a maximum":      func(r *Result) { r.Thresholds[0].Percentile = 100 },
+		"a lost message": func(r *Result) { r.Lost = 1 },
+		"an outage":      func(r *Result) { r.Thresholds, r.InTime, r.Slow = standingThresholds, 10, 10 },
+	} {
+		part := smallPart(1, 1)
+		change(part)
+		part.Conclude()
+		if part.Verdict.Passed || part.Verdict.Undecided {
+			t.Errorf("%s: %s", name, part.Verdict.Title)
+		}
+	}
+}
+
+// The node b dies, is silent, is gone, and comes back. For one second the cluster gives no status at all.
+func TestTheLinesOfADeadNodeAreInterrupted(t *testing.T) {
+	r := someResult(1)
+	r.Timeline[3].Nodes = nil
+	r.Timeline[4].Nodes = r.Timeline[4].Nodes[:1]
+	r.Timeline[5].Nodes[1] = NodeLoad{Name: "b", Gone: true}
+	plots := r.Plots()
+	cpu := plots[slices.IndexFunc(plots, func(p reporting.Plot) bool { return strings.HasPrefix(p.Title, "CPU") })]
+	wantText(t, cpu.Draw().Paths[1], "L30.00 5.00M70.00 5.00h0L80.00 5.00")
+}
+
+func TestCopiedDialoguesKeepTheMeanLength(t *testing.T) {
+	s, err := Read(write(t, "copy: {day: today}\nstages: [{hold: 1m, rate: peak}]"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var past pastChats
+	past.chats, past.work = 10, 100*time.Minute
+	past.addMessages(protocol.ReportRow{Count: 10, Messages: &protocol.Lengths{Mean: 21, Median: 15, P90: 45}})
+	d, chance := s.dialoguesOf(past.length(chatLength{})), rand.New(rand.NewPCG(1, 2))
+	var lengths []int
+	var sum float64
+	for range 5000 {
+		lengths = append(lengths, len(d.draw(chance).Turns))
+		sum += float64(lengths[len(lengths)-1])
+	}
+	slices.Sort(lengths)
+	if mean := sum / 5000; d.pace != 30*time.Second || math.Abs(mean-21) > 1 || lengths[4500] < 38 || lengths[0] < 2 {
+		t.Errorf("the pace is %v, the mean length %v, and its p90 %d", d.pace, mean, lengths[4500])
+	}
+	s.Pace = time.Second
+	if got := s.dialoguesOf(past.length(chatLength{})).duration(); got != 20*time.Second {
+		t.Errorf("with the scenario's own pace, a chat takes %v", got)
+	}
 }

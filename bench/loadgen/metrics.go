@@ -23,7 +23,8 @@ func NewMetrics() *Metrics {
 	return &Metrics{
 		Handler: promhttp.HandlerFor(registry, promhttp.HandlerOpts{}),
 		events: in.NewCounterVec(prometheus.CounterOpts{
-			Name: "parley_bench_events_total", Help: "Arrivals, messages, refusals, customers who gave up, and errors.",
+			Name: "parley_bench_events_total",
+			Help: "Arrivals, messages, refusals, customers who gave up, errors, slow steps and failed connections.",
 		}, []string{"event"}),
 		customers: in.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "parley_bench_customers", Help: "Simulated customers who wait, or whom an agent serves.",
@@ -40,6 +41,7 @@ func (m *Metrics) update(s Sample) {
 	}
 	for event, count := range map[string]int64{
 		"arrival": s.Arrivals, "message": s.Messages, "refusal": s.Refused, "abandoned": s.Abandoned, "error": s.Errors,
+		"slow_step": s.Slow, "failed_connection": s.FailedConnections,
 	} {
 		m.events.WithLabelValues(event).Add(float64(count))
 	}

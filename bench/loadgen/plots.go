@@ -50,10 +50,21 @@ func highest(samples []Sample, read reading) float64 { return slices.Max(values(
 // maxPoints bounds a line. In a longer run a point combines several seconds.
 const maxPoints = 300
 
+func (r *Result) secondsPerPoint() int { return len(r.Timeline)/maxPoints + 1 }
+
+// nodeLine is interrupted where a node has reported nothing, because a connecting line would show a dead node at work.
+func (r *Result) nodeLine(name string, read reading) reporting.Line {
+	line := r.line(name, mean, read)
+	for i := 1; i < len(line.Points); i++ {
+		line.Points[i].AfterBreak = line.Points[i].X-line.Points[i-1].X > float64(r.secondsPerPoint())
+	}
+	return line
+}
+
 func (r *Result) line(name string, combine func([]Sample, reading) float64, read reading) reporting.Line {
 	line := reporting.Line{Name: name}
 	second := 0
-	for samples := range slices.Chunk(r.Timeline, len(r.Timeline)/maxPoints+1) {
+	for samples := range slices.Chunk(r.Timeline, r.secondsPerPoint()) {
 		second += len(samples)
 		if len(values(samples, read)) > 0 {
 			line.Points = append(line.Points, reporting.Point{X: float64(second), Value: combine(samples, read)})
@@ -80,12 +91,13 @@ func (r *Result) Plots() []reporting.Plot {
 			r.line("messages", mean, always(func(s Sample) int64 { return s.Messages })),
 			r.line("refused", mean, always(func(s Sample) int64 { return s.Refused })),
 			r.line("errors", highest, always(func(s Sample) int64 { return s.Errors })),
+			r.line("failed connections", highest, always(func(s Sample) int64 { return s.FailedConnections })),
 		}},
 	}
 	cpu, memory := reporting.Plot{Title: "CPU, % of all cores"}, reporting.Plot{Title: "Memory, MB"}
 	for _, name := range r.nodeNames() {
-		cpu.Lines = append(cpu.Lines, r.line(name, mean, ofNode(name, func(n NodeLoad) float64 { return n.CPU })))
-		memory.Lines = append(memory.Lines, r.line(name, mean, memoryOf(name)))
+		cpu.Lines = append(cpu.Lines, r.nodeLine(name, ofNode(name, func(n NodeLoad) float64 { return n.CPU })))
+		memory.Lines = append(memory.Lines, r.nodeLine(name, memoryOf(name)))
 	}
 	if cpu.Lines == nil {
 		cpu.Note = "With --ops, the nodes are here too."

@@ -83,9 +83,10 @@ func (s *Scenario) readCentre(top mapping) {
 
 func (s *Scenario) readDialogues(v value, folder string) {
 	m := v.mapping("file", "pace", "patience")
-	s.Pace = m.get("pace").duration(time.Millisecond, time.Minute, people.MixedPace)
+	s.Pace = m.get("pace").duration(time.Millisecond, time.Minute, 0)
 	s.Patience = m.get("patience").duration(time.Second, time.Hour, 5*time.Minute)
 	path := m.get("file").text("")
+	s.OwnDialogues = path != ""
 	if path != "" && !filepath.IsAbs(path) {
 		path = filepath.Join(folder, path)
 	}
@@ -139,11 +140,12 @@ func readRate(v value) float64 {
 
 var (
 	latencyLimit = regexp.MustCompile(`^(?:p(\d\d?(?:\.\d+)?)|max)<(.+)$`)
-	shareLimit   = regexp.MustCompile(`^<?(\d+(?:\.\d+)?)%$`)
+	shareLimit   = regexp.MustCompile(`^(<|>=?|)(\d+(?:\.\d+)?)%$`)
 )
 
-// scheduleThreshold holds unless a scenario has its own for the generator.
-var scheduleThreshold = Threshold{generator, 99, 100}
+// standingThresholds hold in each scenario that has no limit of its own for their figure. Without them, a run could
+// pass although few customers were served, or the planned load never came.
+var standingThresholds = []Threshold{{availability, 0, 99.9}, {abandoned, 0, 1}, {generator, 99, 100}}
 
 func (s *Scenario) readThresholds(v value) {
 	if !v.given() {
@@ -153,26 +155,40 @@ func (s *Scenario) readThresholds(v value) {
 			{refusals, 0, 1},
 		}
 	}
-	m := v.mapping(append([]string{refusals, abandoned}, latencyFigures...)...)
-	for _, figure := range []string{acknowledgement, delivery, routing, wait, refusals, abandoned, generator} {
+	figures := []string{acknowledgement, delivery, routing, wait, refusals, availability, abandoned, generator}
+	m := v.mapping(figures...)
+	for _, figure := range figures {
 		for _, limit := range m.get(figure).list() {
 			s.Thresholds = append(s.Thresholds, readThreshold(figure, limit))
 		}
 	}
-	if !m.get(generator).given() {
-		s.Thresholds = append(s.Thresholds, scheduleThreshold)
+	for _, t := range standingThresholds {
+		if !slices.ContainsFunc(s.Thresholds, func(own Threshold) bool { return own.Figure == t.Figure }) {
+			s.Thresholds = append(s.Thresholds, t)
+		}
 	}
+}
+
+// readShare returns the percent of a text such as <1%, whose sign may be left out. example is a valid text.
+func readShare(v value, text, sign, example string) float64 {
+	parts := shareLimit.FindStringSubmatch(text)
+	if parts == nil || !strings.HasPrefix(sign, parts[1]) {
+		v.want(fmt.Sprintf("a share such as %q", example))
+		return 0
+	}
+	percent, _ := strconv.ParseFloat(parts[2], 64)
+	return percent
 }
 
 func readThreshold(figure string, v value) Threshold {
 	t := Threshold{Figure: figure}
 	text := strings.ReplaceAll(v.text(""), " ", "")
-	if !slices.Contains(latencyFigures, figure) {
-		if parts := shareLimit.FindStringSubmatch(text); parts != nil {
-			t.Limit, _ = strconv.ParseFloat(parts[1], 64)
-		} else {
-			v.want(`a share such as "< 1%"`)
-		}
+	switch figure {
+	case availability: // in YAML a value that begins with > needs quotes, so the usual form has no sign
+		t.Limit = readShare(v, text, ">=", "99.9%")
+		return t
+	case refusals, abandoned:
+		t.Limit = readShare(v, text, "<", "< 1%")
 		return t
 	}
 	var limit time.Duration

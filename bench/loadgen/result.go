@@ -5,12 +5,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"slices"
 	"text/tabwriter"
 	"time"
 
 	"parley/bench/measure"
+	"parley/bench/people"
 	"parley/bench/reporting"
 	"parley/node/config"
 )
@@ -25,6 +27,7 @@ type Result struct {
 	Digest    string    `json:"digest"` // of the scenario
 	Parts     []int     `json:"parts"`
 	Of        int       `json:"of"`
+	Share     float64   `json:"share"` // of the scenario's arrivals that fall to these parts, up to 1
 	Commit    string    `json:"commit"`
 	Started   time.Time `json:"started"`
 	Seconds   float64   `json:"seconds"`
@@ -51,6 +54,14 @@ type Counts struct {
 	Abandoned int64 `json:"abandoned"` // customers whose patience has ended
 	Messages  int64 `json:"messages"`  // acknowledged and delivered, without those that start a conversation
 	Refused   int64 `json:"refused"`   // attempts that were told to try again
+
+	StillWaiting int64 `json:"still_waiting"` // customers who had no agent when the run ended
+
+	// These make up the availability. people.Steps says what a step is.
+	InTime            int64 `json:"steps_in_time"`
+	Slow              int64 `json:"slow_steps"`
+	FailedConnections int64 `json:"failed_connections"`
+
 	measure.Faults
 }
 
@@ -60,8 +71,15 @@ func (c *Counts) add(other Counts) {
 	c.Abandoned += other.Abandoned
 	c.Messages += other.Messages
 	c.Refused += other.Refused
+	c.StillWaiting += other.StillWaiting
+	c.InTime += other.InTime
+	c.Slow += other.Slow
+	c.FailedConnections += other.FailedConnections
 	c.Add(other.Faults)
 }
+
+// unserved returns how many customers got no agent.
+func (c Counts) unserved() int64 { return c.Abandoned + c.StillWaiting }
 
 func (c Counts) errors() int64 { return c.Wrong() + c.Failed }
 
@@ -119,6 +137,7 @@ func (r *Result) add(part *Result) {
 	r.Parts = slices.Sorted(slices.Values(append(r.Parts, part.Parts...)))
 	r.Seconds = max(r.Seconds, part.Seconds)
 	r.Agents += part.Agents
+	r.Share += part.Share
 	r.Unchecked = cmp.Or(r.Unchecked, part.Unchecked)
 	r.Counts.add(part.Counts)
 	if r.RefusedBy == nil {
@@ -138,19 +157,44 @@ func (r *Result) add(part *Result) {
 	}
 }
 
-// share returns refusals or abandoned, in percent.
-func (r *Result) share(figure string) float64 {
-	if figure == abandoned {
-		return 100 * measure.Ratio(float64(r.Abandoned), float64(r.Arrivals))
+// tally returns how many events of refusals, abandoned or availability were bad, and how many there were.
+func (r *Result) tally(figure string) (bad, all int64) {
+	switch figure {
+	case abandoned:
+		return r.unserved(), r.Arrivals
+	case availability:
+		return r.Slow + r.FailedConnections, r.InTime + r.Slow + r.FailedConnections
 	}
-	return 100 * measure.Ratio(float64(r.Refused), float64(r.Refused+r.Arrivals+r.Messages))
+	return r.Refused, r.Refused + r.Arrivals + r.Messages
+}
+
+// latency returns a percentile of a figure in milliseconds, or 0 if the figure has no values. The wait of a customer
+// who got no agent is infinite. padding adds so many values of 0 for each real one.
+func (r *Result) latency(figure string, percentile, padding float64) float64 {
+	measured := float64(r.Histograms[figure].Count())
+	all := measured
+	if figure == wait {
+		all += float64(r.unserved())
+	}
+	added := math.Round(padding * all)
+	rank := max(1, math.Round(percentile/100*(all+added))) - added // among the real values, from 1
+	switch {
+	case all == 0 || rank < 1:
+		return 0
+	case rank > measured:
+		return math.Inf(1)
+	}
+	return r.Histograms[figure].At(100 * rank / measured)
 }
 
 // Write prints the report for people. Conclude must have been called.
 func (r *Result) Write(w io.Writer) {
 	r.Verdict.Write(w)
-	fmt.Fprintf(w, "\n%d customers arrived in %s for %d agents: %d got one, %d gave up. %d messages.\n",
-		r.Arrivals, formatDuration(time.Duration(r.Seconds)*time.Second), r.Agents, r.Finished, r.Abandoned, r.Messages)
+	fmt.Fprintf(w, "\n%d customers arrived in %s for %d agents: %d got one, %d gave up, %d still waited at the end.\n",
+		r.Arrivals, formatDuration(time.Duration(r.Seconds)*time.Second), r.Agents, r.Arrivals-r.unserved(),
+		r.Abandoned, r.StillWaiting)
+	fmt.Fprintf(w, "%d messages. %d of %d steps took over %s or failed, and %d attempts to connect failed.\n",
+		r.Messages, r.Slow, r.InTime+r.Slow, formatDuration(people.AvailableWithin), r.FailedConnections)
 	fmt.Fprintf(
 		w, "%d conversations were read again. Started %s, commit %s.\n\n", r.Audited, r.Started.Format(time.RFC3339),
 		r.Commit,
@@ -161,14 +205,12 @@ func (r *Result) Write(w io.Writer) {
 		fmt.Fprint(table, "baseline p50\tp99\t")
 	}
 	for _, figure := range latencyFigures {
-		h := r.Histograms[figure]
-		fmt.Fprintf(
-			table, "\n%s\t%s\t%s\t%s\t%s\t", figure, formatMS(h.At(50)), formatMS(h.At(95)), formatMS(h.At(99)),
-			formatMS(h.At(100)),
-		)
-		if r.Baseline != nil {
-			b := r.Baseline.Histograms[figure]
-			fmt.Fprintf(table, "%s\t%s\t", formatMS(b.At(50)), formatMS(b.At(99)))
+		fmt.Fprintf(table, "\n%s\t", figure)
+		for _, percentile := range []float64{50, 95, 99, 100} {
+			fmt.Fprintf(table, "%s\t", formatMS(r.latency(figure, percentile, 0)))
+		}
+		if b := r.Baseline; b != nil {
+			fmt.Fprintf(table, "%s\t%s\t", formatMS(b.latency(figure, 50, 0)), formatMS(b.latency(figure, 99, 0)))
 		}
 	}
 	fmt.Fprintln(table)

@@ -17,6 +17,7 @@ import (
 	"parley/bench/people"
 	"parley/client"
 	"parley/cluster/rebalancer"
+	"parley/internal/backoff"
 )
 
 // Options say where a scenario runs.
@@ -108,6 +109,10 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 			return sh, fmt.Errorf("copy the centre: %w", err)
 		}
 	}
+	if sh.day != nil {
+		sh.origin += " " + sh.compareWithDay(r.Scenario)
+		r.Progress(sh.origin, 0, 0)
+	}
 	r.result.Target = "The cluster was a temporary one on the generator's machine."
 	if r.Borrowed {
 		r.result.Target = strings.TrimSpace("The cluster was " + strings.Join(r.Target.Gateways, ", ") + ". " + sh.origin)
@@ -118,7 +123,7 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 			"no agent with customers is left for the part %d of %d; use fewer parts", r.Part.Number, r.Part.Of,
 		)
 	}
-	r.schedule = newSchedule(r.Stages, sh.day, sh.share())
+	r.schedule, r.result.Share = newSchedule(r.Stages, sh.day, sh.share()), sh.share()
 	return sh, nil
 }
 
@@ -132,10 +137,11 @@ func (r *run) check(s shape, limit int) error {
 	for _, a := range s.Agents {
 		places += float64(fixture.LimitOf(a, limit))
 	}
-	needed := r.schedule.most(r.talk())
+	talk := s.talk(r.Scenario)
+	needed := r.schedule.most(talk)
 	customers := needed
 	if patience := r.Scenario.Patience; needed > places {
-		customers = min(r.schedule.most(r.talk()+patience), places+r.schedule.most(patience))
+		customers = min(r.schedule.most(talk+patience), places+r.schedule.most(patience))
 	}
 	connections := len(s.Agents) + r.Supervisors + int(1.2*customers) // arrivals are random
 	// A port stays in use for a minute after its connection has ended.
@@ -168,7 +174,7 @@ func (r *run) playIn(ctx context.Context, sh shape) error {
 	measure.Rest(ctx, time.Second, "starting", r.Progress) // until all nodes have the inboxes
 	r.result.Agents = len(sh.Agents)
 	keepSessions()
-	r.play(ctx, sh.Demands, sh.arrivals(r.Generator, consoles))
+	r.play(ctx, sh, sh.arrivals(r.Generator, consoles))
 	if ctx.Err() == nil {
 		err = r.Audit(ctx)
 	}
@@ -184,16 +190,19 @@ func (r *run) playIn(ctx context.Context, sh shape) error {
 }
 
 // play lets the customers arrive, and waits until all have left. kinds has the arrival of each demand.
-func (r *run) play(ctx context.Context, demands []fixture.Demand, kinds []people.Arrival) {
+func (r *run) play(ctx context.Context, sh shape, kinds []people.Arrival) {
 	talking, stop := context.WithCancel(ctx)
-	var recording, watching sync.WaitGroup
+	playing, endPlay := context.WithCancel(ctx)
+	var recording sync.WaitGroup
 	begin := time.Now()
 	r.result.Started = begin.UTC()
-	watching.Go(func() { r.watchNodes(talking) })
-	recording.Go(func() { r.recordTimeline(ctx, begin) })
+	recording.Go(func() { r.watchNodes(playing) })
+	recording.Go(func() { r.recordTimeline(ctx, playing, begin) })
 	var upTo []float64 // the shares of the demands so far
 	var all float64
-	for _, d := range demands {
+	var talks []dialogues
+	for _, d := range sh.Demands {
+		talks = append(talks, r.dialoguesOf(sh.lengths[d.Queue]))
 		all += d.Share
 		upTo = append(upTo, all)
 	}
@@ -201,16 +210,36 @@ func (r *run) play(ctx context.Context, demands []fixture.Demand, kinds []people
 	r.Arrive(ctx, begin, r.schedule.arrivals(chance), func(number int, due time.Time) func() {
 		kind, _ := slices.BinarySearch(upTo, chance.Float64()*all)
 		a := kinds[kind]
-		a.Number, a.Pace, a.Mix = number, r.Pace, &people.Mix{}
-		a.Dialogue, a.Due, a.Patience = r.Dialogues[chance.IntN(len(r.Dialogues))], due, r.Scenario.Patience
+		a.Number, a.Pace, a.Mix = number, talks[kind].pace, &people.Mix{}
+		a.Dialogue, a.Due, a.Patience = talks[kind].draw(chance), due, r.Scenario.Patience
 		return func() { r.Visit(ctx, talking, a) }
 	})
-	recording.Wait()
+	backoff.Sleep(ctx, time.Until(begin.Add(r.schedule.duration())))
 	r.result.Seconds = min(time.Since(begin), r.schedule.duration()).Seconds()
+	r.awaitLastWaits(ctx)
 	r.Progress("ending conversations", 0, 0)
 	stop()
 	r.Finish()
-	watching.Wait()
+	endPlay()
+	recording.Wait()
+}
+
+// leastOvertime is how long the last customers may wait for an agent after the stages, unless a threshold allows more.
+const leastOvertime = 5 * time.Second
+
+// awaitLastWaits lets the conversations go on after the stages while somebody waits, for as long as a wait may take.
+// Whoever waits after that has missed every limit of the wait.
+func (r *run) awaitLastWaits(ctx context.Context) {
+	overtime := leastOvertime
+	for _, t := range r.Thresholds {
+		if t.Figure == wait {
+			overtime = max(overtime, time.Duration(t.Limit*float64(time.Millisecond)))
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, overtime)
+	defer cancel()
+	for r.Wait.Count()+r.Abandoned.Load() < r.Arrivals.Load() && backoff.Sleep(ctx, pollEvery) {
+	}
 }
 
 // noticeable is the absence from which a client counts as cut off. Moves between nodes are shorter.
@@ -238,7 +267,8 @@ func (r *run) latencies() map[string]*measure.Latencies {
 func (r *run) counts() Counts {
 	counts := Counts{
 		Arrivals: r.Arrivals.Load(), Finished: r.Finished.Load(), Abandoned: r.Abandoned.Load(),
-		Messages: r.Messages.Load(), Faults: r.Counters.Faults(),
+		StillWaiting: r.StillWaiting.Load(), Messages: r.Messages.Load(), Faults: r.Counters.Faults(),
+		InTime: r.Steps.InTime.Load(), Slow: r.Steps.Slow.Load(), FailedConnections: r.Counters.FailedConnections.Load(),
 	}
 	counts.Failed += r.Counters.Taken.Load()
 	r.mu.Lock()

@@ -25,9 +25,10 @@ type Scenario struct {
 	Copy        *Copy // nil: the queues are alike, and each agent serves one
 	Webhooks    bool  // those of the centre get the events
 
-	Dialogues []people.Dialogue
-	Pace      time.Duration // between two messages of a conversation, on average
-	Patience  time.Duration // after which a waiting customer leaves
+	Dialogues    []people.Dialogue
+	OwnDialogues bool          // they are from a file, so a copied day does not change their length
+	Pace         time.Duration // mean time between two messages; 0 = that of the copied day, or the default
+	Patience     time.Duration // after which a waiting customer leaves
 
 	Stages     []Stage
 	Thresholds []Threshold
@@ -60,7 +61,7 @@ const (
 	peakRate = -2 // of the copied day's busiest half hour
 )
 
-// Threshold is a limit that a figure has to stay below.
+// Threshold is a limit that a figure has to stay below. The availability has to reach its limit.
 type Threshold struct {
 	Figure     string  `json:"figure"`
 	Percentile float64 `json:"percentile,omitempty"` // of a latency
@@ -75,7 +76,8 @@ const (
 	wait            = "wait"
 	generator       = "generator" // how much later than planned the customers arrive
 	refusals        = "refusals"
-	abandoned       = "abandoned"
+	abandoned       = "abandoned"    // the share of the customers who gave up, or still waited at the end
+	availability    = "availability" // the share of the steps and attempts to connect that succeeded in time
 )
 
 var latencyFigures = []string{acknowledgement, delivery, routing, wait, generator}
@@ -85,13 +87,4 @@ func (s *Scenario) digest() string {
 	data, _ := json.Marshal(s) // it has only texts and finite numbers
 	sum := sha256.Sum256(data)
 	return fmt.Sprintf("%x", sum[:4])
-}
-
-// talk returns how long an agent holds an average conversation.
-func (s *Scenario) talk() time.Duration {
-	turns := 0
-	for _, d := range s.Dialogues {
-		turns += len(d.Turns) - 1
-	}
-	return s.Pace * time.Duration(turns) / time.Duration(len(s.Dialogues))
 }

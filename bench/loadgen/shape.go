@@ -17,6 +17,9 @@ type shape struct {
 	fixture.Shape
 	day    []float64 // arrivals a second in each half hour of the copied day
 	origin string    // describes that day
+
+	lengths map[string]chatLength // of that day's chats, by queue
+	peak    float64               // chats that agents had at a time in its busiest half hour; 0 = unknown
 }
 
 // servers returns the indexes of the agents who can take the arrivals of a demand.
@@ -44,7 +47,7 @@ func (sh shape) sortAgents() {
 // of returns what one generator simulates: its agents, and the arrivals that fall to them. The shares add up to less than 1.
 func (sh shape) of(p Part) shape {
 	sh.sortAgents()
-	own := shape{Queues: sh.Queues, day: sh.day}
+	own := shape{Queues: sh.Queues, day: sh.day, lengths: sh.lengths}
 	for i := p.Number - 1; i < len(sh.Agents); i += p.Of {
 		own.Agents = append(own.Agents, sh.Agents[i])
 	}
@@ -62,6 +65,37 @@ func (sh shape) share() (sum float64) {
 		sum += d.Share
 	}
 	return sum
+}
+
+// talk returns how long an agent holds an average conversation.
+func (sh shape) talk(s *Scenario) (mean time.Duration) {
+	all := sh.share()
+	for _, d := range sh.Demands {
+		mean += time.Duration(d.Share / all * float64(s.dialoguesOf(sh.lengths[d.Queue]).duration()))
+	}
+	return mean
+}
+
+// nearPeak is the share of the copied day's open chats, times the factor, below which a scenario gets a warning.
+const nearPeak = 0.8
+
+// compareWithDay returns sentences on the open chats of the whole scenario and of the copied day.
+func (sh shape) compareWithDay(s *Scenario) string {
+	talk := sh.talk(s)
+	planned := newSchedule(s.Stages, sh.day, 1).most(talk)
+	text := fmt.Sprintf("The scenario plans up to %.0f open chats of %s each.",
+		planned, formatDuration(talk.Round(time.Second)))
+	if sh.peak == 0 {
+		return text + " No chat has ended on that day, so the real length is unknown."
+	}
+	wanted := sh.peak * s.Copy.Factor
+	text += fmt.Sprintf(" The real day had about %.0f at its peak, and %g times that is %.0f.",
+		sh.peak, s.Copy.Factor, wanted)
+	if planned < nearPeak*wanted {
+		text += " This test stays below that load. To reach it, hold the rate peak for longer than a chat lasts, " +
+			"and set no pace."
+	}
+	return text
 }
 
 // arrivals returns how the customers of each demand arrive.

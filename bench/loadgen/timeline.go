@@ -22,6 +22,9 @@ type Sample struct {
 	Abandoned int64   `json:"abandoned,omitempty"`
 	Errors    int64   `json:"errors,omitempty"`
 
+	Slow              int64 `json:"slow_steps,omitempty"`
+	FailedConnections int64 `json:"failed_connections,omitempty"`
+
 	P99        map[string]float64 `json:"p99_ms"` // by figure, if it had a value; of several parts, the highest
 	SlowestAck float64            `json:"slowest_ack_ms"`
 	Cut        int64              `json:"reconnected,omitempty"` // clients that are back after they were cut off
@@ -63,23 +66,29 @@ func (r *run) watchNodes(ctx context.Context) {
 	}
 }
 
-// recordTimeline adds a sample each second until the schedule or the context ends, and prints it.
-func (r *run) recordTimeline(ctx context.Context, begin time.Time) {
+// recordTimeline adds a sample each second and prints it. After the schedule it goes on until playing ends, because
+// a stall shows only when the messages that it has held up are answered.
+func (r *run) recordTimeline(ctx, playing context.Context, begin time.Time) {
 	latencies := r.latencies()
 	for _, l := range latencies {
 		l.Lap()
 	}
 	var before Counts
 	cpu, seconds := measure.OwnCPU(), int(math.Ceil(r.schedule.duration().Seconds()))
-	for second := 1; second <= seconds; second++ {
-		if !backoff.Sleep(ctx, time.Until(begin.Add(time.Duration(second)*time.Second))) {
+	for second, whole := 1, true; whole; second++ {
+		if second > seconds {
+			ctx = playing
+		}
+		whole = backoff.Sleep(ctx, time.Until(begin.Add(time.Duration(second)*time.Second))) && ctx.Err() == nil
+		now, used := r.counts(), measure.OwnCPU()
+		if !whole && now.Slow == before.Slow { // the rest of a second is kept only if it shows a stall
 			return
 		}
-		now, used := r.counts(), measure.OwnCPU()
 		s := Sample{
 			Planned:  r.schedule.until(float64(second)) - r.schedule.until(float64(second-1)),
 			Arrivals: now.Arrivals - before.Arrivals, Messages: now.Messages - before.Messages,
 			Refused: now.Refused - before.Refused, Abandoned: now.Abandoned - before.Abandoned,
+			Slow: now.Slow - before.Slow, FailedConnections: now.FailedConnections - before.FailedConnections,
 			Errors: now.errors() - before.errors(), Open: r.Served.Load(), Waiting: r.Waiting.Load(),
 			P99: map[string]float64{}, GeneratorCPU: math.Round(100 * (used - cpu).Seconds() / float64(runtime.GOMAXPROCS(0))),
 		}
@@ -101,11 +110,19 @@ func (r *run) recordTimeline(ctx context.Context, begin time.Time) {
 		r.Metrics.update(s)
 		fmt.Fprintf(
 			r.Lines,
-			"%s/%s %4d arrivals %5d open %4d waiting %5d messages  p99: ack %-7s routing %-7s %d refused, %d errors\n",
+			"%s/%s %4d arrivals %5d open %4d waiting %5d messages  p99: ack %-7s routing %-7s %d refused, %d errors%s\n",
 			clock(second), clock(seconds), s.Arrivals, s.Open, s.Waiting, s.Messages, formatMS(s.P99[acknowledgement]),
-			formatMS(s.P99[routing]), now.Refused, now.errors(),
+			formatMS(s.P99[routing]), now.Refused, now.errors(), s.failedConnections(),
 		)
 	}
+}
+
+// failedConnections returns the end of a printed line, which is empty if no attempt to connect has failed.
+func (s Sample) failedConnections() string {
+	if s.FailedConnections == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", %d failed connections", s.FailedConnections)
 }
 
 // add adds the same second of another part.
@@ -118,6 +135,8 @@ func (s *Sample) add(other Sample) {
 	s.Refused += other.Refused
 	s.Abandoned += other.Abandoned
 	s.Errors += other.Errors
+	s.Slow += other.Slow
+	s.FailedConnections += other.FailedConnections
 	s.Cut += other.Cut
 	s.SlowestAck, s.Away = max(s.SlowestAck, other.SlowestAck), max(s.Away, other.Away)
 	s.GeneratorCPU = max(s.GeneratorCPU, other.GeneratorCPU)
@@ -140,11 +159,13 @@ func clock(second int) string {
 	return fmt.Sprintf("%d:%02d", second/60, second%60)
 }
 
-// formatMS returns a dash for 0, which stands for no value.
+// formatMS returns a dash for 0, which stands for no value. Only a wait can be infinite.
 func formatMS(ms float64) string {
 	switch {
 	case ms == 0:
 		return "-"
+	case math.IsInf(ms, 1):
+		return "no agent"
 	case ms >= 999.5:
 		return fmt.Sprintf("%.4g s", math.Round(ms/100)/10)
 	}

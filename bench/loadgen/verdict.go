@@ -1,7 +1,9 @@
 package loadgen
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -28,55 +30,93 @@ func (r *Result) Conclude() {
 	for _, t := range r.Thresholds {
 		check := r.check(t)
 		v.Checks = append(v.Checks, check)
-		if !check.Passed {
+		if !check.Passed && !check.Undecided {
 			missed = append(missed, t)
 		}
 	}
 	v.Checks = append(v.Checks, r.fixedChecks()...)
-	failed := len(slices.DeleteFunc(slices.Clone(v.Checks), func(c reporting.Check) bool { return c.Passed }))
+	open := slices.DeleteFunc(slices.Clone(v.Checks), func(c reporting.Check) bool { return c.Passed })
+	failed := len(slices.DeleteFunc(slices.Clone(open), func(c reporting.Check) bool { return c.Undecided }))
 	name := r.Name
 	if len(r.Parts) < r.Of {
 		name += fmt.Sprintf(", parts %v of %d", r.Parts, r.Of)
 	}
-	v.Passed, v.Title = failed == 0, "PASSED: "+name
-	if !v.Passed {
-		v.Title = fmt.Sprintf("FAILED: %s (%d of %d checks)", name, failed, len(v.Checks))
-	}
-	if r.Unchecked == interrupted {
+	switch {
+	case r.Unchecked == interrupted:
 		v.Title = "INTERRUPTED: " + name
+	case failed > 0:
+		v.Title = fmt.Sprintf("FAILED: %s (%d of %d checks)", name, failed, len(v.Checks))
+	case len(open) > 0:
+		v.Undecided, v.Title = true, "UNDECIDED: "+name
+		v.Findings = []string{"This part has too few values beyond a limit to fail the whole run. " +
+			"parley bench report judges the parts together."}
+	default:
+		v.Passed, v.Title = true, "PASSED: "+name
 	}
-	v.Findings = append(r.findings(missed), r.Target)
+	v.Findings = append(append(v.Findings, r.findings(missed)...), r.Target)
 }
 
 // Judge returns the verdict of Conclude.
 func (r *Result) Judge() reporting.Verdict { return r.Verdict }
 
+// partMargin is the factor by which the whole run may have more values than the share of one part suggests.
+const partMargin = 2
+
+// check judges one threshold. A part misses it only if the whole run must miss it too, however good the others are.
 func (r *Result) check(t Threshold) reporting.Check {
-	h := r.Histograms[t.Figure]
-	if h == nil {
-		share := r.share(t.Figure)
-		return reporting.Check{
-			Name: t.Figure, Limit: fmt.Sprintf("< %g %%", t.Limit), Measured: fmt.Sprintf("%.2f %%", share),
-			Passed: share < t.Limit || share == 0,
-		}
+	judge := r.checkShare
+	if slices.Contains(latencyFigures, t.Figure) {
+		judge = r.checkLatency
 	}
+	check := judge(t, 0)
+	if !check.Passed && !r.merged && r.Of > 1 {
+		others := partMargin/cmp.Or(r.Share, 1/float64(r.Of)) - 1
+		check.Undecided = check.Measured == nothing || judge(t, others).Passed
+	}
+	return check
+}
+
+// nothing is the measurement of a figure without values, which proves nothing and so does not pass.
+const nothing = "nothing"
+
+// checkShare judges refusals, abandoned or availability. padding adds so many good events for each real one.
+func (r *Result) checkShare(t Threshold, padding float64) reporting.Check {
+	bad, all := r.tally(t.Figure)
+	share := 100 * measure.Ratio(float64(bad), float64(all)*(1+padding))
+	check := reporting.Check{
+		Name: t.Figure, Limit: fmt.Sprintf("< %g %%", t.Limit), Measured: fmt.Sprintf("%.2f %%", share),
+		Passed: share < t.Limit || bad == 0,
+	}
+	if t.Figure == availability {
+		check.Limit, check.Passed = fmt.Sprintf(">= %g %%", t.Limit), 100-share >= t.Limit
+		check.Measured = fmt.Sprintf("%.2f %%", math.Floor(100*(100-share))/100) // 100 % means that nothing failed
+	}
+	if all == 0 {
+		check.Measured, check.Passed = nothing, false
+	}
+	return check
+}
+
+// checkLatency judges a percentile. padding is as in latency.
+func (r *Result) checkLatency(t Threshold, padding float64) reporting.Check {
 	percentile := fmt.Sprintf("p%g", t.Percentile)
 	if t.Percentile == 100 {
 		percentile = "max"
 	}
-	ms := h.At(t.Percentile)
+	ms := r.latency(t.Figure, t.Percentile, padding)
 	check := reporting.Check{
 		Name:     t.Figure,
 		Limit:    percentile + " < " + formatMS(t.Limit),
 		Measured: formatMS(ms),
 		Passed:   ms < t.Limit,
 	}
-	if h.Count() == 0 {
-		check.Measured, check.Passed = "nothing", false
+	if r.latency(t.Figure, 100, 0) == 0 {
+		check.Measured, check.Passed = nothing, false
 	}
-	if r.Baseline != nil && ms > 0 {
-		if before := r.Baseline.Histograms[t.Figure].At(t.Percentile); before > 0 {
-			check.Measured += fmt.Sprintf(", %.2f times the baseline", ms/before)
+	if r.Baseline != nil {
+		times := ms / r.Baseline.latency(t.Figure, t.Percentile, 0)
+		if times > 0 && !math.IsInf(times, 1) {
+			check.Measured += fmt.Sprintf(", %.2f times the baseline", times)
 		}
 	}
 	return check

@@ -49,6 +49,9 @@ func (f *file) parse(content []byte) value {
 	parsed, err := parser.ParseBytes(content, 0)
 	syntax, located := errors.AsType[yaml.Error](err)
 	switch {
+	case located && syntax.GetToken() != nil && strings.HasPrefix(syntax.GetMessage(), "invalid header option"):
+		const text = "in YAML, a value cannot begin with > or |. Write a least share without a sign, such as 99.9%"
+		f.faults = append(f.faults, fault{syntax.GetToken().Position.Line, text})
 	case located && syntax.GetToken() != nil:
 		f.faults = append(f.faults, fault{syntax.GetToken().Position.Line, syntax.GetMessage()})
 	case err != nil:

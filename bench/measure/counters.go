@@ -18,6 +18,7 @@ type Counters struct {
 	Resumed, Repeated, Refused, Audited         atomic.Int64
 	Overheard                                   atomic.Int64 // messages that an agent got without being assigned
 	TurnedAway                                  atomic.Int64 // how often a busy server made a new customer wait for over a minute
+	FailedConnections                           atomic.Int64 // attempts, also if a later one has succeeded
 	first                                       sync.Once
 	words                                       atomic.Value
 	OnFault                                     func(string) // may be nil
@@ -43,6 +44,10 @@ func (c *Counters) FirstFault() string {
 // Count counts an event of a session. A conversation that cannot be resumed has lost messages.
 func (c *Counters) Count(n client.Note) {
 	switch n.What {
+	case client.Lost:
+		if n.Err != nil {
+			c.FailedConnections.Add(1)
+		}
 	case client.Resumed:
 		c.Resumed.Add(1)
 	case client.Repeat:

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"math/rand/v2"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 
@@ -32,22 +31,24 @@ type Arrival struct {
 func (g *Group) Visit(ctx, talking context.Context, a Arrival) {
 	g.hasArrivals.Store(true)
 	t := g.NewCustomer(a.Habits)
-	t.arrival = &a
+	t.arrival, t.waits = &a, true
 	g.Waiting.Add(1)
-	t.endWait = sync.OnceFunc(func() {
-		g.Waiting.Add(-1)
-		g.Wait.Add(time.Since(a.Due))
-	})
-	defer t.endWait()
+	defer t.endWait(talking, false)
 	defer t.Close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	connected, err := t.connectPatiently(ctx, talking, cancel)
 	if connected {
-		err = t.replay(ctx, talking, a.Dialogue)
+		err = t.replay(ctx, talking, a.Dialogue, a.Due)
+	} else {
+		g.Ack.Add(time.Since(a.Due)) // the first message would have taken at least so long
 	}
-	if err != nil && ctx.Err() == nil {
+	failed := err != nil && ctx.Err() == nil
+	if failed {
 		g.Fail("%v", err)
+	}
+	if failed || !connected {
+		g.Steps.Slow.Add(1)
 	}
 }
 
@@ -67,6 +68,7 @@ func (c *Customer) connectPatiently(
 		if err == nil {
 			return stop(), nil
 		}
+		c.group.Counters.FailedConnections.Add(1)
 		refusal, refused := errors.AsType[*client.Error](err)
 		if refused && !refusal.Retry() {
 			return false, err
@@ -79,7 +81,6 @@ func (c *Customer) connectPatiently(
 			wait = time.Second/2 + rand.N(time.Second)
 		}
 		if waiting.Err() != nil || !backoff.Sleep(waiting, wait) {
-			c.countAbandoned(talking)
 			if !refused && time.Since(c.arrival.Due) > unreachableAfter {
 				c.group.Fail("a customer could not connect: %v", err)
 			}
@@ -102,18 +103,27 @@ func refusalOfUpgrade(err error) string {
 	return ""
 }
 
-// countAbandoned counts a customer who leaves, unless the end of the run is the reason.
-func (c *Customer) countAbandoned(talking context.Context) {
-	c.endWait()
-	if talking.Err() == nil {
+// endWait counts how the wait of an arrival has ended. Only the first call counts.
+func (c *Customer) endWait(talking context.Context, served bool) {
+	if !c.waits {
+		return
+	}
+	c.waits = false
+	c.group.Waiting.Add(-1)
+	switch {
+	case served:
+		c.group.Wait.Add(time.Since(c.arrival.Due))
+	case talking.Err() == nil:
 		c.group.Abandoned.Add(1)
+	default:
+		c.group.StillWaiting.Add(1)
 	}
 }
 
 // leave ends a conversation that was started at sent, and that nobody has taken. If an agent has had room for it, that
 // time counts for the routing, or a queue that is stuck would have no figure.
 func (c *Customer) leave(ctx, talking context.Context, sent time.Time) error {
-	c.countAbandoned(talking)
+	c.endWait(talking, false)
 	var idle time.Duration
 	now := time.Now()
 	for _, console := range c.arrival.Agents {
@@ -130,8 +140,8 @@ func (a *Arrival) heldBack(waited time.Duration) bool {
 }
 
 // answered ends the wait of a conversation that was started at sent.
-func (c *Customer) answered(sent time.Time, offer offered) {
-	c.endWait()
+func (c *Customer) answered(talking context.Context, sent time.Time, offer offered) {
+	c.endWait(talking, true)
 	if waited := offer.at.Sub(sent); !c.arrival.heldBack(waited) {
 		c.group.Routing.Add(min(waited, offer.at.Sub(offer.roomSince)))
 	}

@@ -41,7 +41,7 @@ type Console struct {
 
 	// page is locked until the requests of a change are answered, so the reader of the connection must not lock it.
 	page struct {
-		sync.Mutex
+		slowLock
 		shell, pane []protocol.Subscribe // those of the pane end when another conversation is opened
 		cards       map[string]keptCard  // by conversation
 		lastSub     uint32
@@ -57,6 +57,13 @@ type Console struct {
 	}
 }
 
+// slowLock is a lock whose holder may wait for the server. The simulated time of a test would stand still while
+// another goroutine waits for a sync.Mutex. The channel has room for one value.
+type slowLock chan struct{}
+
+func (l slowLock) Lock()   { l <- struct{}{} }
+func (l slowLock) Unlock() { <-l }
+
 // heldValue is what a simulated console keeps of the value of a subscription.
 type heldValue struct {
 	version string
@@ -67,6 +74,7 @@ func request(cmd string, body any) client.Command { return client.Command{Name: 
 
 // open says hello.
 func (c *Console) open(ctx context.Context, d *Group) (err error) {
+	c.page.slowLock = make(slowLock, 1)
 	c.mu.values, c.page.cards = map[string]heldValue{}, map[string]keptCard{}
 	o := d.options(d.agentsAt(), object{"role": "agent", "token": c.Token, "short": true}, nil)
 	o.Received = func(f client.Frame, size int) { c.received(f, size, d.Counters) }

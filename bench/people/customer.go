@@ -37,8 +37,9 @@ type Customer struct {
 	contact string
 	group   *Group
 	conn    *client.Session
-	served  atomic.Bool  // an agent holds the present conversation
-	resumed atomic.Int64 // when a connection to the last gateway was lost and resumed while served, unix ms
+	served  atomic.Bool               // an agent holds the present conversation
+	owed    atomic.Pointer[time.Time] // when the message was due that comes next or is under way; nil: there is none
+	resumed atomic.Int64              // when a connection to the last gateway was lost and resumed while served, unix ms
 
 	lines    chan delivery // messages the customer received
 	seen     chan delivery // messages that the watchers received
@@ -50,9 +51,8 @@ type Customer struct {
 	}
 
 	arrival *Arrival  // nil: the customer waits for an agent until the patience ends
-	endWait func()    // of the arrival; only the first call counts
-	due     time.Time // of the next message of the schedule
-	late    bool      // it was due while the last one was under way
+	waits   bool      // the arrival has neither got an agent nor left
+	due     time.Time // of the next message
 	agent   string    // the assigned agent
 	record  entry     // of the present conversation
 }
@@ -88,6 +88,12 @@ func (c *Customer) Close() {
 	if c.conn != nil {
 		c.conn.Close()
 	}
+}
+
+// Owes reports whether a message of the present conversation was due before a time, and is not yet complete.
+func (c *Customer) Owes(before time.Time) bool {
+	due := c.owed.Load()
+	return due != nil && due.Before(before)
 }
 
 // Reconnect connects to the same gateway again, like a page that is loaded again.

@@ -1,15 +1,15 @@
 package people
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
-	"net/url"
 	"os"
 	"runtime"
 	"strings"
 	"sync/atomic"
+
+	"parley/client"
 )
 
 // sourceAddresses is the number of addresses of loopback from which simulated people connect.
@@ -17,23 +17,25 @@ const sourceAddresses = 16
 
 var dials atomic.Uint32
 
-// dialSpread connects to loopback from several addresses in turn, on Linux. With more than about 14,000 connections from one address, the
-// kernel's search for a free port takes milliseconds, which would count as a delay of the server.
-func dialSpread(ctx context.Context, network, address string) (net.Conn, error) {
-	var d net.Dialer
-	if runtime.GOOS == "linux" && strings.HasPrefix(address, "127.0.0.1:") {
-		d.LocalAddr = &net.TCPAddr{IP: net.IPv4(127, 0, 0, byte(1+dials.Add(1)%sourceAddresses))}
-	}
-	return d.DialContext(ctx, network, address)
+// spreads reports whether the connections to a gateway come from several addresses of loopback in turn, which Linux
+// allows. With more than about 14,000 connections from one address, the kernel's search for a free port takes
+// milliseconds, which would count as a delay of the server.
+func spreads(gateway string) bool {
+	return runtime.GOOS == "linux" && strings.Contains(gateway, "://127.0.0.1:")
 }
 
-// HostPort returns the address to dial for the URL of a gateway.
-func HostPort(gateway string) string {
-	at, err := url.Parse(gateway)
-	if err != nil {
-		return gateway
+// dialerOf returns what opens the connections to a gateway, or nil if the usual dialer does.
+func dialerOf(gateway string) client.DialFunc {
+	if !spreads(gateway) {
+		return nil
 	}
-	return net.JoinHostPort(at.Hostname(), cmp.Or(at.Port(), at.Scheme))
+	return func(ctx context.Context, network, address string) (net.Conn, error) {
+		var d net.Dialer
+		if strings.HasPrefix(address, "127.0.0.1:") { // a session may move to another gateway
+			d.LocalAddr = &net.TCPAddr{IP: net.IPv4(127, 0, 0, byte(1+dials.Add(1)%sourceAddresses))}
+		}
+		return d.DialContext(ctx, network, address)
+	}
 }
 
 // EnoughPorts returns an error if this machine cannot have so many connections to the gateways. Only Linux is checked.
@@ -44,7 +46,7 @@ func EnoughPorts(connections int, gateways []string) error {
 		return nil
 	}
 	ports := (last - first + 1) * len(gateways)
-	if strings.HasPrefix(HostPort(gateways[0]), "127.0.0.1:") {
+	if spreads(gateways[0]) {
 		ports *= sourceAddresses
 	}
 	if connections > ports {

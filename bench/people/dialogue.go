@@ -18,9 +18,18 @@ import (
 func (c *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
 	order := rand.New(rand.NewPCG(uint64(c.Number), 1))
 	for talking.Err() == nil {
+		var due time.Time
 		if c.Mix != nil {
-			if arrived, err := c.arrive(ctx, talking); !arrived || err != nil {
+			due = time.Now().Add(c.Mix.gap(c.Every))
+			if arrived, err := c.arrive(ctx, talking, due); !arrived || err != nil {
 				return err
+			}
+		}
+		if c.StartEvery > 0 {
+			c.StartDue = c.StartDue.Add(c.StartEvery)
+			due = c.StartDue
+			if wait := time.Until(due); wait > 0 && !backoff.Sleep(talking, wait) {
+				return nil
 			}
 		}
 		d := corpus[order.IntN(len(corpus))]
@@ -28,7 +37,7 @@ func (c *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
 			d.Turns = d.Turns[:1+order.IntN(len(d.Turns))]
 			c.Mix.Midway = false
 		}
-		if err := c.replay(ctx, talking, d); err != nil {
+		if err := c.replay(ctx, talking, d, due); err != nil {
 			return err
 		}
 	}
@@ -36,21 +45,18 @@ func (c *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
 }
 
 // replay plays one dialogue from the first message to the end. No further message begins after talking has ended.
-func (c *Customer) replay(ctx, talking context.Context, d Dialogue) error {
-	c.StartDue = c.StartDue.Add(c.StartEvery)
-	late := c.StartEvery > 0 && time.Until(c.StartDue) <= 0
-	if c.StartEvery > 0 && !late && !backoff.Sleep(talking, time.Until(c.StartDue)) {
-		return nil
-	}
+// due is when the customer was due to start it; zero means that the start has no time of its own.
+func (c *Customer) replay(ctx, talking context.Context, d Dialogue, due time.Time) error {
 	first, sent, err := c.start(ctx, d.Turns[0].Text)
 	if err != nil {
 		return err
 	}
-	if late {
-		sent = c.StartDue
+	if due.IsZero() {
+		due = sent
 	}
+	c.group.Steps.add(time.Since(due))
 	if c.Every == 0 { // the starts are not part of the schedule, and come all at once
-		c.group.Ack.Add(time.Since(sent))
+		c.group.Ack.Add(time.Since(due))
 	}
 	conv := c.record.conv
 	slot := c.group.slot(conv)
@@ -59,7 +65,7 @@ func (c *Customer) replay(ctx, talking context.Context, d Dialogue) error {
 	if _, err := c.received(ctx, c.lines, first, "own first line"); err != nil {
 		return err
 	}
-	s, err := c.awaitAgent(ctx, talking, slot, sent)
+	s, err := c.awaitAgent(ctx, talking, slot, due, sent)
 	if s == nil {
 		return err
 	}
@@ -70,8 +76,12 @@ func (c *Customer) replay(ctx, talking context.Context, d Dialogue) error {
 	if err := c.converse(ctx, talking, s, slot, d.Turns[1:]); err != nil {
 		return err
 	}
+	ending, timed := time.Now(), talking.Err() == nil // the end of a run ends all conversations at once
 	if err := c.end(ctx, s, conv); err != nil {
 		return err
+	}
+	if timed {
+		c.group.Steps.add(time.Since(ending))
 	}
 	s.console.ended(talking, conv)
 	c.conn.Forget(conv)
@@ -107,7 +117,8 @@ func (c *Customer) start(ctx context.Context, text string) (delivery, time.Time,
 }
 
 // awaitAgent returns the agent who has accepted the conversation. It is nil after an error, and if the customer has left.
-func (c *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sent time.Time) (*agent, error) {
+// The start was due and sent at the given times.
+func (c *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, due, sent time.Time) (*agent, error) {
 	conv, group := c.record.conv, c.group
 	waiting, patience := ctx, group.Patience
 	if c.arrival != nil {
@@ -119,10 +130,10 @@ func (c *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 		return nil, c.leave(ctx, talking, sent)
 	case err != nil:
 		return nil, fmt.Errorf("offer of %s: %w", conv, err)
-	case sent.Before(group.BurstUntil):
-		group.BurstOffer.Add(offer.at.Sub(sent))
+	case due.Before(group.BurstUntil):
+		group.BurstOffer.Add(offer.at.Sub(due))
 	default:
-		group.Offer.Add(offer.at.Sub(sent))
+		group.Offer.Add(offer.at.Sub(due))
 	}
 	if c.arrival != nil { // the offer may lapse, and the next one come much later
 		patience = max(group.Patience, time.Until(c.arrival.Due.Add(c.arrival.Patience)))
@@ -135,7 +146,7 @@ func (c *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 		return nil, fmt.Errorf("assignment of %s: %w", conv, err)
 	}
 	if c.arrival != nil {
-		c.answered(sent, offer)
+		c.answered(talking, sent, offer)
 	}
 	s := group.agent(c.agent)
 	if s == nil {
@@ -150,6 +161,9 @@ func (c *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 // converse lets the agent and the watchers open the conversation, and plays the turns after the first.
 func (c *Customer) converse(ctx, talking context.Context, s *agent, slot *agentSide, turns []Turn) error {
 	conv := c.record.conv
+	c.due = time.Now().Add(-rand.N(c.Every + 1))
+	c.owed.Store(new(c.due.Add(c.Every)))
+	defer c.owed.Store(nil)
 	if c.Mix != nil {
 		if err := c.group.Command(ctx, s.conn, "history", object{"conv": conv}); err != nil {
 			return err
@@ -161,15 +175,18 @@ func (c *Customer) converse(ctx, talking context.Context, s *agent, slot *agentS
 			return fmt.Errorf("watch %s: %w", conv, err)
 		}
 	}
-	c.due = time.Now().Add(-rand.N(c.Every + 1))
 	for _, turn := range turns {
-		if c.rest(talking); talking.Err() != nil {
+		if c.Mix.oneOf(reconnectEvery) {
+			c.changePage()
+		}
+		since := c.rest(talking)
+		if talking.Err() != nil {
 			break
 		}
 		if turn.By == "agent" {
 			s.console.show(talking, conv, c.contact)
 		}
-		if err := c.say(ctx, s, slot, conv, turn); err != nil {
+		if err := c.say(ctx, s, slot, turn, since); err != nil {
 			return fmt.Errorf("%s: %w; %s", conv, err, c.group.heard(conv))
 		}
 	}
@@ -205,33 +222,44 @@ func (c *Customer) end(ctx context.Context, s *agent, conv string) error {
 	return nil
 }
 
-// rest waits between two messages, until the next one is due or from half to one and a half of the pace. A kill ends the wait, so that the
-// time to the next acknowledgement is the cluster's and not the schedule's.
-func (c *Customer) rest(talking context.Context) {
-	c.due = c.due.Add(c.Every)
-	wait := time.Until(c.due)
-	c.late = c.Every > 0 && wait <= 0
-	if c.Every == 0 && c.Pace > 0 {
-		wait = c.Pace/2 + rand.N(c.Pace)
+// rest waits until the next message is due, and returns the time from which that message counts. A kill ends the wait,
+// so that the time to the next acknowledgement is the cluster's and not the schedule's.
+func (c *Customer) rest(talking context.Context) time.Time {
+	if c.Every == 0 && c.arrival == nil { // in a closed loop, the pause begins when the last message is complete
+		c.due = time.Now()
 	}
-	if wait <= 0 {
-		return
+	c.due = c.due.Add(c.pause())
+	c.owed.Store(new(c.due))
+	if wait := time.Until(c.due); wait > 0 {
+		var killed <-chan struct{}
+		if c.Kill != nil {
+			killed = c.Kill.done
+		}
+		if _, err := measure.Await(talking, killed, wait); err == nil {
+			return time.Now()
+		}
 	}
-	var killed <-chan struct{}
-	if c.Kill != nil {
-		killed = c.Kill.done
-	}
-	_, _ = measure.Await(talking, killed, wait)
+	return c.due
 }
 
-// say sends one message and waits until it is acknowledged, seen by its sender and delivered to the other side.
-func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv string, turn Turn) error {
+// pause returns the time between two messages: that of the schedule, or from half to one and a half of the pace.
+func (c *Customer) pause() time.Duration {
+	if c.Every > 0 || c.Pace == 0 {
+		return c.Every
+	}
+	return c.Pace/2 + rand.N(c.Pace)
+}
+
+// say sends one message and waits until it is acknowledged, seen by its sender and delivered to the other side. Its
+// times count from since, so they include whatever has kept the sender from sending it.
+func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, turn Turn, since time.Time) error {
+	conv := c.record.conv
 	from, to, own, other := c.conn, s.conn, c.lines, slot.lines
 	if turn.By == "agent" {
 		from, to, own, other = s.conn, c.conn, slot.lines, c.lines
 	}
 	if c.Mix != nil {
-		if err := c.compose(ctx, from, conv); err != nil {
+		if err := c.group.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true}); err != nil {
 			return err
 		}
 	}
@@ -245,10 +273,7 @@ func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 		From: from.Gateway(),
 		To:   to.Gateway(),
 		Due:  c.due,
-		Sent: time.Now(),
-	}
-	if c.late {
-		line.Sent = c.due
+		Sent: since,
 	}
 	via, err := c.post(ctx, from, "send", line.Key, &protocol.Send{Conv: conv, Text: turn.Text}, &ok)
 	if err != nil {
@@ -267,6 +292,7 @@ func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	}
 	line.Delivered = got.at
 	c.group.Deliver.Add(line.Delivered.Sub(line.Sent))
+	c.group.Steps.add(max(line.Acked.Sub(line.Sent), line.Delivered.Sub(line.Sent)))
 	if _, err := c.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err
 	}

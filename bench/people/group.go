@@ -37,6 +37,8 @@ type Options struct {
 
 // Figures are what the people of a group measure together.
 type Figures struct {
+	// Messages and starts count from the moment at which they were due, so their times include the connection and
+	// all commands that precede them.
 	Ack        *measure.Latencies // of all messages; without those that start a conversation, if the others have a schedule
 	MessageAck *measure.Latencies // without the messages that start a conversation
 	Deliver    *measure.Latencies
@@ -45,12 +47,16 @@ type Figures struct {
 	BurstOffer *measure.Latencies // the same for the starts before Group.BurstUntil, which Offer leaves out
 	Freed      *measure.Latencies // from resolving a conversation to the agent's next offer
 	Routing    *measure.Latencies // to the offer, from when the customer waited and that agent had room
-	Wait       *measure.Latencies // from the arrival until an agent has accepted, or the customer has left
+	Wait       *measure.Latencies // from the arrival until an agent has accepted; without those who got no agent
 	Recovered  *measure.Latencies // from the kill to the next acknowledgement of each conversation
 	Queries    *measure.Latencies // of supervisors
 
-	Messages, Finished, Abandoned atomic.Int64
-	Waiting, Served               atomic.Int64 // customers at this moment
+	Steps Steps
+
+	Messages, Finished atomic.Int64
+	Abandoned          atomic.Int64 // arrivals who left without an agent before the end of the run
+	StillWaiting       atomic.Int64 // arrivals who had no agent at the end of the run
+	Waiting, Served    atomic.Int64 // customers at this moment
 }
 
 // Group is a group of simulated people. It connects customers and agents by conversation, whichever of them learns
@@ -118,6 +124,9 @@ func (g *Group) DiscardFigures() {
 
 func (g *Group) noted(n client.Note) {
 	g.Counters.Count(n)
+	if n.What == client.Resumed || n.What == client.Moved {
+		g.Steps.add(n.Away)
+	}
 	if g.Noted != nil {
 		g.Noted(n)
 	}
@@ -157,7 +166,7 @@ func rotation(gateways []string, first int, balanced bool) func() []string {
 func (g *Group) options(at []string, hello map[string]any, events func(client.Frame)) client.SessionOptions {
 	return client.SessionOptions{
 		Gateways: at, Hello: hello, Events: events, Answer: g.Answer, Silence: g.Silence, Noted: g.noted,
-		DialContext: dialSpread,
+		DialContext: dialerOf(at[0]),
 	}
 }
 

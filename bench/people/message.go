@@ -12,8 +12,8 @@ type Message struct {
 	Conv, Key string
 	By        string    // customer or agent
 	From, To  string    // gateways of sender and receiver, when it was sent
-	Due       time.Time // by the schedule, if there is one
-	Sent      time.Time // the first time
+	Due       time.Time // by the schedule or the pace
+	Sent      time.Time // from which its times count: Due, unless a kill has made it come earlier
 	Acked     time.Time
 	AckedBy   string    // the gateway that answered: the sender may have reconnected and sent it again
 	Delivered time.Time // to the other side

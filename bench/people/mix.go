@@ -23,7 +23,7 @@ const (
 	MixedPerSupervisor = 50               // conversations for each supervisor
 
 	noteEvery      = 10 // one of so many replies is followed by a note
-	reconnectEvery = 40 // the customer loses the connection before one of so many messages
+	reconnectEvery = 40 // the customer loses the connection in the pause before one of so many messages
 	endEvery       = 4  // one of so many conversations is ended by its customer
 	rateEvery      = 3  // one of so many is rated
 )
@@ -40,14 +40,21 @@ type Mix struct {
 
 func (m *Mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
 
-// arrive waits for the next customer, who has a new connection and is unknown to the centre. It returns false if the time is over.
-func (c *Customer) arrive(ctx, talking context.Context) (bool, error) {
-	if !backoff.Sleep(talking, time.Duration(c.Mix.chance.Int64N(int64(c.Mix.Within)+1))) {
-		return false, nil
+// gap returns the time until the next customer arrives. every is the time between two messages.
+func (m *Mix) gap(every time.Duration) time.Duration {
+	gap := time.Duration(m.chance.Int64N(int64(m.Within) + 1))
+	m.Within = 2 * MixedGap * every
+	if m.NoGap {
+		m.Within = 0
 	}
-	c.Mix.Within = 2 * MixedGap * c.Every
-	if c.Mix.NoGap {
-		c.Mix.Within = 0
+	return gap
+}
+
+// arrive waits until the next customer is due, who has a new connection and is unknown to the centre. It returns false
+// if the time is over.
+func (c *Customer) arrive(ctx, talking context.Context, due time.Time) (bool, error) {
+	if !backoff.Sleep(talking, time.Until(due)) {
+		return false, nil
 	}
 	c.conn.Close()
 	var waited time.Duration // without the time for which a busy server has the customer wait
@@ -56,23 +63,19 @@ func (c *Customer) arrive(ctx, talking context.Context) (bool, error) {
 		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && c.Mix.Outage {
 			c.group.Counters.TurnedAway.Add(1)
 			if !backoff.Sleep(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
+				c.group.Offer.Add(time.Since(due)) // the offer would have taken at least so long
 				return false, nil
 			}
 			continue
+		}
+		if err != nil {
+			c.group.Counters.FailedConnections.Add(1)
 		}
 		waited += time.Second
 		if err == nil || !c.Mix.Outage || waited > c.group.Patience || !backoff.Sleep(ctx, time.Second) {
 			return true, err
 		}
 	}
-}
-
-// compose is what precedes a message.
-func (c *Customer) compose(ctx context.Context, from *client.Session, conv string) error {
-	if c.Mix.oneOf(reconnectEvery) {
-		c.changePage()
-	}
-	return c.group.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
 }
 
 // follow is what follows a message, which its reader got as seq.
@@ -102,9 +105,11 @@ func (c *Customer) changePage() {
 	c.conn.Move(gateways[(slices.Index(gateways, c.conn.Gateway())+1)%len(gateways)])
 }
 
-// Supervise reads a list, a search and a report in turn, one at each interval, until talking ends.
+// Supervise reads a list, a search and a report in turn, one at each interval, until talking ends. Each counts
+// from when it was due.
 func (w *Watcher) Supervise(ctx, talking context.Context, every time.Duration, corpus []Dialogue) error {
-	for n, wait := 0, rand.N(every+1); backoff.Sleep(talking, wait); n, wait = n+1, every {
+	due := time.Now().Add(rand.N(every + 1))
+	for n := 0; backoff.Sleep(talking, time.Until(due)) && talking.Err() == nil; n, due = n+1, due.Add(every) {
 		cmd, body, now := "list", map[string]any{}, time.Now()
 		switch n % 3 {
 		case 1:
@@ -115,7 +120,7 @@ func (w *Watcher) Supervise(ctx, talking context.Context, every time.Duration, c
 		if err := w.group.Command(ctx, w.conn, cmd, body); err != nil {
 			return fmt.Errorf("supervisor: %w", err)
 		}
-		w.group.Queries.Add(time.Since(now))
+		w.group.Queries.Add(time.Since(due))
 	}
 	return nil
 }

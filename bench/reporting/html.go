@@ -188,7 +188,7 @@ func (p *page) addEachSecond(name string, values []any) bool {
 		if !ok {
 			return false
 		}
-		points = append(points, Point{float64(i), n}, Point{float64(i + 1), n})
+		points = append(points, Point{X: float64(i), Value: n}, Point{X: float64(i + 1), Value: n})
 	}
 	p.Plots = append(p.Plots, Plot{Title: strings.ReplaceAll(name, "_", " "), Lines: []Line{{Points: points}}})
 	return true

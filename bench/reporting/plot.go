@@ -22,7 +22,10 @@ type Line struct {
 }
 
 // Point is a value at a second, or at another unit of its plot.
-type Point struct{ X, Value float64 }
+type Point struct {
+	X, Value   float64
+	AfterBreak bool // no line leads here from the previous point
+}
 
 // drawing is a plot in a box of 100 by 100.
 type drawing struct {
@@ -68,12 +71,12 @@ func (p Plot) Draw() *drawing {
 	for _, line := range p.Lines {
 		var path strings.Builder
 		for i, at := range line.Points {
-			command := "L"
-			if i == 0 {
-				command = "M"
-			}
 			place := fmt.Sprintf("%.2f %.2f", 100*at.X/end, 100-100*at.Value/top)
-			path.WriteString(command + place)
+			if i == 0 || at.AfterBreak {
+				path.WriteString("M" + place + "h0") // a point that stands alone is a dot
+			} else {
+				path.WriteString("L" + place)
+			}
 			if p.Unit != "" {
 				d.Points += "M" + place + "h0"
 			}

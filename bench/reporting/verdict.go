@@ -9,10 +9,11 @@ import (
 
 // Verdict is the answer of a load test.
 type Verdict struct {
-	Passed   bool     `json:"passed"`
-	Title    string   `json:"title"`
-	Checks   []Check  `json:"checks"`
-	Findings []string `json:"findings,omitempty"` // sentences on what gave way first, and on interruptions
+	Passed    bool     `json:"passed"`
+	Undecided bool     `json:"undecided,omitempty"` // no check has failed, but some are undecided
+	Title     string   `json:"title"`
+	Checks    []Check  `json:"checks"`
+	Findings  []string `json:"findings,omitempty"` // sentences on what gave way first, and on interruptions
 }
 
 // Check is the result of one threshold.
@@ -21,6 +22,8 @@ type Check struct {
 	Limit    string `json:"limit"`
 	Measured string `json:"measured"`
 	Passed   bool   `json:"passed"`
+
+	Undecided bool `json:"undecided,omitempty"` // a part has not passed, but the whole run still may
 }
 
 // Write prints the verdict for people.
@@ -31,6 +34,8 @@ func (v Verdict) Write(w io.Writer) {
 		result := "FAILED"
 		if c.Passed {
 			result = "passed"
+		} else if c.Undecided {
+			result = "undecided"
 		}
 		fmt.Fprintf(table, "  %s\t%s\t%s\t%s\n", result, c.Name, c.Limit, c.Measured)
 	}

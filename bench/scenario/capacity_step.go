@@ -16,7 +16,7 @@ type Step struct {
 	Connections   int  `json:"connections"`   // that the benchmark had
 	Passed        bool `json:"passed"`
 
-	Missed   []string `json:"missed,omitempty"`   // ack_p99, offer_p99, faults
+	Missed   []string `json:"missed,omitempty"`   // no_messages, ack_p99, offer_p99, faults
 	Resource Resource `json:"resource,omitempty"` // what was short, if the step has failed and it is known
 
 	Rate             float64      `json:"rate_per_s"`
@@ -103,6 +103,9 @@ const (
 func (s *Step) judge(r *Report, m machine) {
 	s.Rate, s.AckP50, s.AckP99, s.OfferP50, s.OfferP99 = r.Rate, r.Ack.P50, r.Ack.P99, r.Offer.P50, r.Offer.P99
 	s.CPUPercent, s.ClientCPUPercent, s.PeakRSS, s.Nodes = r.CPUPercent, r.ClientCPUPercent, r.PeakRSS, r.Nodes
+	if s.AckP99 == 0 {
+		s.Missed = append(s.Missed, "no_messages")
+	}
 	if s.AckP99 >= measure.AckLimit {
 		s.Missed = append(s.Missed, "ack_p99")
 	}

@@ -144,7 +144,7 @@ func TestWhatLimitsAStep(t *testing.T) {
 	}
 	for _, tt := range tests {
 		var s Step
-		tt.report.Offer.P99 = measure.OfferLimit
+		tt.report.Ack.P99, tt.report.Offer.P99 = 1, measure.OfferLimit
 		if s.judge(&tt.report, machine{2, 2, tt.memory}); s.Resource != tt.want || s.Passed || !slices.Equal(s.Missed, []string{"offer_p99"}) {
 			t.Errorf("%s: %+v", tt.name, s)
 		}
@@ -156,5 +156,12 @@ func TestSlowSyncsCountWithTheLowerBoundOfTheirBucket(t *testing.T) {
 	last := map[string]float64{measure.SyncBucket + "0.0256": 90, measure.SyncBucket + "0.0512": 95, measure.SyncBucket + "0.1024": 98, measure.SyncBucket + "+Inf": 99}
 	if got, want := measure.SlowSyncSeconds(last)-measure.SlowSyncSeconds(first), 2*0.0512+0.1024; math.Abs(got-want) > 1e-9 {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestAStepWithoutMessagesDoesNotPass(t *testing.T) {
+	var s Step
+	if s.judge(&Report{}, machine{cores: 2, usable: 2}); s.Passed {
+		t.Errorf("%+v", s)
 	}
 }

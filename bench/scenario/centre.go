@@ -241,7 +241,9 @@ func (r *centreRun) showTabs(ctx context.Context) error {
 	r.g.DiscardFigures()
 	began := time.Now()
 	err := r.agents.Show(ctx)
-	r.report.ShowSeconds, r.report.ShowAck = time.Since(began).Seconds(), r.g.Ack.Quantiles()
+	r.report.ShowSeconds = time.Since(began).Seconds()
+	r.g.AwaitDueMessages(ctx)
+	r.report.ShowAck = r.g.Ack.Quantiles()
 	return err
 }
 
@@ -289,9 +291,10 @@ func (r *centreRun) measure(ctx context.Context) error {
 	used, seconds := r.cpu()-cpu, time.Since(began).Seconds()
 	rep.CPUBeforeKill = measure.Microseconds(used) / n
 	rep.Cores, rep.ClientCores = used.Seconds()/seconds, (measure.OwnCPU()-own).Seconds()/seconds
-	rep.Ack, rep.Offer = t.Ack.Quantiles(), t.Offer.Quantiles()
 	rep.Open = int(t.Served.Load())
 	rep.Rate = float64(t.Messages.Load()) / seconds
+	t.AwaitDueMessages(ctx)
+	rep.Ack, rep.Offer = t.Ack.Quantiles(), t.Offer.Quantiles()
 	for _, pid := range r.PIDs {
 		rep.PeakRSS = max(rep.PeakRSS, float64(measure.PeakRSS(pid)))
 	}

@@ -61,6 +61,8 @@ type Report struct {
 	Recovered *measure.Quantiles `json:"kill_to_ack_ms,omitempty"`    // of each conversation: to the acknowledgement of the first message that was sent after the kill
 	Queries   *measure.Quantiles `json:"query_ms,omitempty"`          // lists, searches and reports of supervisors
 
+	FailedConnections int64 `json:"failed_connections,omitempty" bench:"sum"` // attempts, also if a later one succeeded
+
 	Trend Trend `json:"trend,omitempty"`
 
 	LogEntries float64         `json:"log_entries_per_conversation,omitempty"` // of all entities, with all messages of the conversation
@@ -116,6 +118,7 @@ func (r *Report) Keep(rounds []*Report) { r.Rounds = rounds }
 func (r *Report) tell(t *measure.Counters) {
 	r.Faults, r.Taken, r.Overheard = t.Faults(), t.Taken.Load(), t.Overheard.Load()
 	r.Refused, r.Repeated, r.Resumed = t.Refused.Load(), t.Repeated.Load(), t.Resumed.Load()
+	r.FailedConnections = t.FailedConnections.Load()
 }
 
 // Write prints the report for people.
@@ -156,6 +159,9 @@ func (r *Report) Write(w io.Writer) {
 	r.WriteFaults(w, "", fmt.Sprint(", refused ", r.Failed))
 	if r.Refused+r.Repeated+r.Resumed > 0 {
 		fmt.Fprintf(w, "  %d connections came back, %d commands were sent again, %d refused for now\n", r.Resumed, r.Repeated, r.Refused)
+	}
+	if r.FailedConnections > 0 {
+		fmt.Fprintf(w, "  %d attempts to connect have failed\n", r.FailedConnections)
 	}
 	if f := r.Floor; f != nil {
 		unit, rate, cpu := "message", f.Rate, f.ServerCPU

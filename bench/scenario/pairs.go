@@ -104,7 +104,7 @@ func (c Pairs) Run(ctx context.Context, server Protocol, pids ...int) (*Report, 
 		c.Progress("opening conversations", i+1, len(pairs))
 	}
 	talking, stop := context.WithCancel(ctx)
-	var measuring atomic.Bool
+	var warmedUp, measuring atomic.Bool
 	var messages, cold atomic.Int64
 	cold.Store(int64(len(pairs)))
 	warm, enough := make(chan struct{}), make(chan struct{})
@@ -114,12 +114,12 @@ func (c Pairs) Run(ctx context.Context, server Protocol, pids ...int) (*Report, 
 		wg.Go(func() {
 			completed := 0
 			c.talk(ctx, talking, p, func(acked, delivered time.Duration) {
-				if measuring.Load() {
+				if warmedUp.Load() { // also after the end, or a stall that lasts until then would be left out
 					ack.Add(acked)
 					deliver.Add(delivered)
-					if messages.Add(1) == int64(measuredMessages*len(pairs)) {
-						close(enough)
-					}
+				}
+				if measuring.Load() && messages.Add(1) == int64(measuredMessages*len(pairs)) {
+					close(enough)
 				}
 				if completed++; completed == warmMessages && cold.Add(-1) == 0 {
 					close(warm)
@@ -131,6 +131,7 @@ func (c Pairs) Run(ctx context.Context, server Protocol, pids ...int) (*Report, 
 	_, _ = measure.Await(ctx, warm, c.MaxWarmUp-c.WarmUp)
 	rep := &Report{Conversations: c.Conversations, Cold: cold.Load()}
 	cpu, own, began := measure.FamilyCPU(pids), measure.OwnCPU(), time.Now()
+	warmedUp.Store(true)
 	measuring.Store(true)
 	measure.Rest(ctx, c.Duration, "talking", c.Progress)
 	_, _ = measure.Await(ctx, enough, c.MaxDuration-c.Duration)
@@ -155,13 +156,12 @@ func (c Pairs) talk(ctx, talking context.Context, p *pair, done func(acked, deli
 	every := Chats{Conversations: c.Conversations}.interval(c.Rate)
 	due := time.Now().Add(rand.N(every + 1))
 	for n := 0; talking.Err() == nil; n, due = n+1, due.Add(every) {
-		early := time.Until(due) > 0
-		if early && !backoff.Sleep(talking, time.Until(due)) {
+		if wait := time.Until(due); wait > 0 && !backoff.Sleep(talking, wait) {
 			return
 		}
-		sent := time.Now()
-		if every > 0 && !early {
-			sent = due
+		sent := due
+		if every == 0 {
+			sent = time.Now()
 		}
 		limited, cancel := context.WithTimeout(ctx, c.Patience)
 		err := p.send(limited, Side(n%2), strconv.Itoa(n)+" "+turns[n%len(turns)].Text)

@@ -172,3 +172,16 @@ func TestBothRelaysDeliver(t *testing.T) {
 		relay.Close()
 	}
 }
+
+func TestPairsCountAStallThatOutlastsTheMeasurement(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		stall := func(text string) []string {
+			synctest.Sleep(5 * time.Second)
+			return []string{text}
+		}
+		r, err := somePairs(t, time.Second).Run(t.Context(), faulty{stall})
+		if err != nil || r.Ack.P99 < 5000 {
+			t.Errorf("%+v, %v", r, err)
+		}
+	})
+}

@@ -94,7 +94,7 @@ func (c *borrowedCentre) begin(args ...string) (process *os.Process, wait func()
 }
 
 // untimed are thresholds that hold on a busy machine.
-const untimed = "thresholds: {routing: max < 1m, generator: max < 1m}\n"
+const untimed = "thresholds: {routing: max < 1m, wait: max < 1m, generator: max < 1m, availability: 0%}\n"
 
 func TestScenariosLeaveACentreAsItWas(t *testing.T) {
 	t.Parallel()

@@ -44,14 +44,14 @@ func (f *verdictFlags) prepare() (err error) {
 	return cmp.Or(err, f.files().Check())
 }
 
-// tell writes the report. Errors: errDiffers if the test has not passed.
+// tell writes the report. Errors: errDiffers if the test has failed, which an undecided part has not.
 func (f *verdictFlags) tell(s streams, result *loadgen.Result) error {
 	result.Baseline = f.baseline
 	result.Conclude()
 	if err := f.files().Write(s.Out, s.Err, result); err != nil {
 		return err
 	}
-	if !result.Verdict.Passed {
+	if !result.Verdict.Passed && !result.Verdict.Undecided {
 		return errDiffers
 	}
 	return nil

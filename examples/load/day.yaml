@@ -3,7 +3,7 @@ name: An ordinary day, times three
 
 copy:
   day: busiest
-  factor: 3
+  factor: 3       # your agents need room for that; otherwise add "agents: N"
 supervisors: 3
 
 stages:

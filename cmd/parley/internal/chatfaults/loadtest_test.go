@@ -21,7 +21,7 @@ func TestLoadTestOutlivesANode(t *testing.T) {
 	c := newNodes(t, 3, nil)
 	scenario, results := filepath.Join(c.dir, "scenario.yaml"), filepath.Join(c.dir, "result.json")
 	must(t, os.WriteFile(scenario, []byte("agents: 12\ndialogues: {pace: 1s}\nstages: [{hold: 25s, rate: 3/s}]\n"+
-		"thresholds: {acknowledgement: max < 1m, generator: max < 1m}\n"), 0o600))
+		"thresholds: {acknowledgement: max < 1m, wait: max < 1m, generator: max < 1m, availability: 0%}\n"), 0o600))
 	run := exec.CommandContext(t.Context(), theProgram(t), "bench", "run", scenario, "--json", results, "--token", c.token(),
 		"--url", strings.Join(c.gateways(), ","), "--ops", c.all[0].opsAddress()+","+c.all[1].opsAddress())
 	var report strings.Builder
