@@ -14,19 +14,25 @@ import (
 // questionClients asks a node for its clientshare.Load.
 const questionClients = "clients"
 
-// shareClients sends clients to other nodes while this one has more than its share, until stopSharing is called. The
-// node must serve clients already, because its answers make the others send theirs.
+// shareClients shares the limit of customers with the other nodes, and sends clients to them while this one has more
+// than its share, until stopSharing is called. The node must serve clients already, because its answers make the others
+// send theirs.
 func (n *Node) shareClients() {
 	if n.peers == nil {
 		return
 	}
 	n.peers.requests.Answer(questionClients, func(id.ID, []byte) ([]byte, error) { return json.Marshal(n.clientLoad()) })
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	n.stopSharing = func() {
+		cancel()
+		running.Wait()
+	}
+	running.Go(func() { n.shareCustomerLimit(ctx) })
 	if !n.conf.Peers.RebalanceClients {
 		return
 	}
 	planner := clientshare.New(n.clientLoad().Run, n.log)
-	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
 	running.Go(func() {
 		for wait := planner.Interval(); backoff.Sleep(ctx, wait); {
 			began := n.opts.Now()
@@ -34,10 +40,6 @@ func (n *Node) shareClients() {
 			wait = min(planner.Interval()-n.opts.Now().Sub(began), planner.Interval())
 		}
 	})
-	n.stopSharing = func() {
-		cancel()
-		running.Wait()
-	}
 }
 
 // moveClients makes one plan and executes it.

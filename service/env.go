@@ -45,6 +45,8 @@ type Env struct {
 	RecentSeq func(conversation id.ID, pub uint64) (seq uint64, known bool)
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
 	InboxStarts limit.Buckets[id.ID]
+	// CustomerMessages limits the messages of each customer, whatever their transport is.
+	CustomerMessages *limit.Customers
 
 	// Logger gets the failures that no client is told about.
 	Logger *slog.Logger

@@ -232,7 +232,7 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 		}
 	}
 	if c.Kind == service.Write && caller.Role == service.Customer {
-		if wait, ok := a.messages.TakeFor(caller.ID, key, now); !ok {
+		if wait, ok := a.Env.CustomerMessages.Take(caller.ID, key, now); !ok {
 			return protocol.NewError(protocol.RateLimited).After(wait)
 		}
 	}

@@ -207,6 +207,25 @@ func TestACustomerIsHeldToAPace(t *testing.T) {
 	})
 }
 
+func TestANewSessionDoesNotRenewTheLimitOfACustomer(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		first, _ := r.customer(1)
+		ok, _ := first.start("Hello")
+		stored := 1
+		for range 3 {
+			c, _ := r.customer(1)
+			for range 20 {
+				if c.call("send", protocol.Send{Conv: ok.Conv, Text: "x"}).Error == nil {
+					stored++
+				}
+			}
+		}
+		if stored != 20 {
+			t.Errorf("%d messages were stored at once", stored)
+		}
+	})
+}
+
 // A message that is repeated because it was not answered does not count towards the limit of messages. Many messages with the
 // same key do.
 func TestARepeatIsNotAnotherMessage(t *testing.T) {

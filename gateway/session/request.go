@@ -229,7 +229,7 @@ func (s *Session) checkRate(c *service.Command, key id.ID, now time.Time) *proto
 			return err
 		}
 	}
-	wait, ok := s.messages.Take(key, now, s.server.Limits.Messages, s.server.Limits.Burst)
+	wait, ok := s.server.Env.CustomerMessages.Take(s.caller.Load().ID, key, now)
 	if !ok {
 		s.server.metrics.refused.WithLabelValues("rate").Inc()
 		return protocol.NewError(protocol.RateLimited).After(wait)

@@ -25,6 +25,7 @@ import (
 	"parley/internal/randtest"
 	"parley/service"
 	"parley/service/commands"
+	"parley/service/limit"
 )
 
 // rig is a session server with the centre of gatewaytest behind it.
@@ -55,6 +56,7 @@ func newRig(t *testing.T, options ...option) *rig {
 	for _, o := range options {
 		o(&so, &ho)
 	}
+	so.Env.CustomerMessages = limit.NewCustomers(so.Limits.Messages, so.Limits.Burst)
 	r.hub = hub.New(ho)
 	so.Hub, so.Env.Bans = r.hub, r.hub.Bans
 	so.Live = live.New(so.Env, nil)

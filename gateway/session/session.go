@@ -50,7 +50,6 @@ type Session struct {
 	moved         atomic.Bool  // the client was asked to move to another gateway
 	pinged        atomic.Int64
 	frames        limit.Bucket // used only by the lane
-	messages      limit.Pace
 	reading       atomic.Int32
 	waiting       atomic.Int32                   // as reading, for commands that wait for another system or for news
 	querying      atomic.Int32                   // likewise, for queries, which may wait for their turns

@@ -28,6 +28,7 @@ import (
 	"parley/service/commands"
 	"parley/service/conversations"
 	"parley/service/integrations"
+	"parley/service/limit"
 	"parley/service/meaning"
 	"parley/service/reports"
 	"parley/service/settings"
@@ -89,6 +90,7 @@ func newEnv(o *Options) *service.Env {
 		Backend: o.Backend, Outgoing: o.Senders.outgoing, Now: o.Now, Logger: o.Logger,
 		Searched: meaningMetrics(o.Registerer),
 	})
+	env.CustomerMessages = limit.NewCustomers(o.Limits.Messages, o.Limits.Burst)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	return env
 }

@@ -16,13 +16,23 @@ func (b *Bucket) Take(now time.Time, rate float64, burst int) (wait time.Duratio
 }
 
 func (b *Bucket) spend(tokens float64, now time.Time, rate float64, burst int) (wait time.Duration, ok bool) {
-	if !b.at.IsZero() {
-		b.spent = max(0, b.spent-now.Sub(b.at).Seconds()*rate)
-	}
-	b.at = now
+	b.refill(now, rate)
 	if b.spent+tokens > float64(burst) {
 		return time.Duration((b.spent + tokens - float64(burst)) / rate * float64(time.Second)), false
 	}
 	b.spent += tokens
 	return 0, true
+}
+
+// borrow removes tokens, also if the bucket does not have them.
+func (b *Bucket) borrow(tokens float64, now time.Time, rate float64) {
+	b.refill(now, rate)
+	b.spent += tokens
+}
+
+func (b *Bucket) refill(now time.Time, rate float64) {
+	if !b.at.IsZero() {
+		b.spent = max(0, b.spent-now.Sub(b.at).Seconds()*rate)
+	}
+	b.at = now
 }

@@ -1,7 +1,6 @@
 package limit
 
 import (
-	"slices"
 	"sync"
 	"time"
 
@@ -62,7 +61,7 @@ func (b *Buckets[K]) Reserve(
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	p := b.one(name, now)
-	if slices.Contains(p.let, key) {
+	if p.remembers(key) {
 		return func() {}, true
 	}
 	_, ok = p.takeNew(tokens, key, now, rate, burst)

@@ -24,11 +24,13 @@ const again = 0.1
 
 // Take is like Bucket.Take for the command with the given key.
 func (p *Pace) Take(key id.ID, now time.Time, rate float64, burst int) (wait time.Duration, ok bool) {
-	if slices.Contains(p.let, key) {
+	if p.remembers(key) {
 		return p.bucket.spend(again, now, rate, burst)
 	}
 	return p.takeNew(1, key, now, rate, burst)
 }
+
+func (p *Pace) remembers(key id.ID) bool { return slices.Contains(p.let, key) }
 
 func (p *Pace) takeNew(tokens int, key id.ID, now time.Time, rate float64, burst int) (wait time.Duration, ok bool) {
 	wait, ok = p.bucket.spend(float64(tokens), now, rate, burst)
