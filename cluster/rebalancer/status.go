@@ -191,7 +191,7 @@ func (b *statusBuilder) shard(l reportedLeader) {
 		b.s.Shard0Leader = b.names[l.by]
 	}
 	var voters int
-	var keep []id.ID
+	var active, keep []id.ID
 	for _, c := range l.Replicas {
 		n := b.node(c.Node)
 		n.Held++
@@ -200,12 +200,15 @@ func (b *statusBuilder) shard(l reportedLeader) {
 			continue
 		}
 		voters++
+		if c.Active {
+			active = append(active, c.Node)
+		}
 		if c.Active && c.Lag <= closeBy {
 			keep = append(keep, c.Node)
 		}
 	}
 	b.keeping[len(keep)]++
-	for _, node := range keep {
+	for _, node := range active { // a replica that lags may still be the one that completes the majority
 		if rest := without(keep, []id.ID{node}); !b.stays(rest, voters) {
 			b.weak[b.names[node]]++
 		} else if !b.stays(b.healthy(rest), voters) {

@@ -188,3 +188,15 @@ the cluster can lose any one node now
 		})
 	}
 }
+
+// With c dead, the shard commits only through b, although b lags.
+func TestALaggingReplicaMayBeNeeded(t *testing.T) {
+	shard := reportedLeader(0, 1,
+		rebalancer.ReplicaReport{Node: nodeID(1), Active: true},
+		rebalancer.ReplicaReport{Node: nodeID(2), Active: true, Lag: 5000},
+		rebalancer.ReplicaReport{Node: nodeID(3)})
+	reports := []rebalancer.Report{{Node: nodeID(1), Shards: []rebalancer.LedShard{shard}}}
+	if s := rebalancer.Combine(1, three(), reports, statusNow); !slices.Contains(s.Stands, "1 shards would stop without b") {
+		t.Errorf("the reasons are %q", s.Stands)
+	}
+}

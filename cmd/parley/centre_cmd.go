@@ -27,7 +27,8 @@ type centreCmd struct {
 	Apply  centreApplyCmd  `cmd:"" help:"Check files, show the changes, and write them to a centre."`
 }
 
-// errDiffers ends a command with exit code 3 and prints nothing.
+// errDiffers ends a command with exit code 3 and prints nothing. The command has run to its end, and has printed how
+// the result differs from the one that was asked for.
 var errDiffers = errors.New("differs")
 
 // centreRequestWithin limits one request to the centre.

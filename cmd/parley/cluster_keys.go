@@ -15,7 +15,7 @@ type clusterCmd struct {
 	Rotate       rotateKeysCmd   `cmd:"" name:"rotate-keys" help:"Replace the authority, the certificates and the gossip key of a cluster, in three phases."`
 	Status       statusCmd       `cmd:"" help:"Show nodes and shards, and whether the cluster can lose a node now."`
 	Raise        raiseCmd        `cmd:"" name:"raise-version" help:"Complete an upgrade once every node runs the new version. Nodes cannot go back to the old version afterwards."`
-	Drain        drainCmd        `cmd:"" help:"Move leadership and clients away from a node, so that it can be stopped without an interruption."`
+	Drain        drainCmd        `cmd:"" help:"Move leadership and clients away from a node, so that it can be stopped without an interruption. The exit code is 3 if stopping it is not safe."`
 	Decommission decommissionCmd `cmd:"" help:"Remove a running node permanently: move its replicas, leadership and clients to the others."`
 	Replace      replaceCmd      `cmd:"" help:"Replace a node that will not come back: create its replicas on other nodes."`
 	Recover      recoverCmd      `cmd:"" help:"Continue with the data of one stopped node after all other nodes were lost permanently."`

@@ -2,7 +2,9 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"net"
+	"os/exec"
 	"strconv"
 	"strings"
 	"time"
@@ -31,6 +33,16 @@ var scriptCommands = map[string]func(ts *testscript.TestScript, neg bool, args [
 	"mail":       cmdMail,
 	"apikey":     cmdAPIKey,
 	"repeat":     cmdRepeat,
+	"exits":      cmdExits,
+}
+
+// cmdExits is `exits CODE PROGRAM ARGS…`. It is exec for a program that must fail with this exit code.
+func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
+	err := ts.Exec(args[1], args[2:]...)
+	failed, ok := errors.AsType[*exec.ExitError](err)
+	if !ok || strconv.Itoa(failed.ExitCode()) != args[0] {
+		ts.Fatalf("%q has ended with %v, want the exit code %s", args[1:], err, args[0])
+	}
 }
 
 // cmdRepeat is `repeat TEXT PROGRAM ARGS…`. It is exec, repeated while the program fails and prints the text, as an operator does who is told to wait.
