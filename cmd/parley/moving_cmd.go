@@ -32,7 +32,15 @@ func (c *exportCmd) Run(ctx context.Context, s streams) error {
 		return fmt.Errorf("the export has failed: %w", err)
 	}
 	_, err = fmt.Fprintln(s.Out, summary)
-	return err
+	return cmp.Or(err, leftOut(summary))
+}
+
+// leftOut returns errDiffers if an export or an import has left something out or changed it.
+func leftOut(summary *moving.Summary) error {
+	if summary.Problems() > 0 {
+		return errDiffers
+	}
+	return nil
 }
 
 // importCmd is `parley import`.
@@ -91,7 +99,7 @@ func (c importFlags) runImport(ctx context.Context, s streams, write func(*movin
 	if err != nil && !c.DryRun {
 		return fmt.Errorf("%w\nThe import is not complete. The next run continues it", err)
 	}
-	return err
+	return cmp.Or(err, leftOut(summary))
 }
 
 type importParleyCmd struct {

@@ -67,6 +67,13 @@ func (s *Summary) Empty() bool {
 	return len(s.mu.counts) == 0
 }
 
+// Problems returns how many things were left out or changed.
+func (s *Summary) Problems() int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.mu.problems
+}
+
 // problem reports something that was left out or changed.
 func (s *Summary) problem(format string, args ...any) {
 	s.mu.Lock()
