@@ -29,11 +29,15 @@ func (c *secretKeyStatusCmd) Run(ctx context.Context, s streams) error {
 	if err := c.call(ctx, "/admin/secret-key", admin.OperatorRequest{}, &status); err != nil {
 		return err
 	}
+	var incomplete error
+	if status.Unread > 0 {
+		incomplete = errSilent
+	}
 	if c.JSON {
-		return writeJSON(s.Out, status)
+		return errors.Join(writeJSON(s.Out, status), incomplete)
 	}
 	printSecretKey(s.Out, status)
-	return nil
+	return incomplete
 }
 
 // secretKeyChange has the flags of the commands that change the key.

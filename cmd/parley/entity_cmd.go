@@ -92,7 +92,7 @@ func (c *quarantinedCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if c.JSON {
-		return writeJSON(s.Out, list)
+		return errors.Join(writeJSON(s.Out, list), silence(list.Silent))
 	}
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for i, e := range list.Entities {
@@ -101,7 +101,7 @@ func (c *quarantinedCmd) Run(ctx context.Context, s streams) error {
 		}
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\n", e.Kind, e.Entity, cmp.Or(e.Node, "this node"), stamp(e.Since), e.Why)
 	}
-	if len(list.Entities) == 0 {
+	if len(list.Entities)+len(list.Silent) == 0 {
 		fmt.Fprintln(t, "nothing is in quarantine")
 	}
 	for _, node := range list.Silent {

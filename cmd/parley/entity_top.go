@@ -27,8 +27,11 @@ func (c *entityTopCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	if len(top.Missing) > 0 {
+		err = errSilent
+	}
 	if c.JSON {
-		return writeJSON(s.Out, top)
+		return errors.Join(writeJSON(s.Out, top), err)
 	}
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	printActors(t, "Busiest", top.Busiest)
@@ -36,7 +39,6 @@ func (c *entityTopCmd) Run(ctx context.Context, s streams) error {
 	printActors(t, "Most delayed", top.Delayed)
 	for _, m := range top.Missing {
 		fmt.Fprintf(t, "\n%s %s: its actors are not shown\n", m.Node, m.Reason)
-		err = errSilent
 	}
 	return errors.Join(t.Flush(), err)
 }
