@@ -16,6 +16,7 @@ import (
 	"parley/gateway/helpcentre"
 	"parley/gateway/hub"
 	"parley/gateway/live"
+	"parley/gateway/protocol"
 	"parley/gateway/rest"
 	"parley/gateway/scim"
 	"parley/gateway/session"
@@ -112,6 +113,9 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	g.proxies.resolve(r)
 	g.mux.ServeHTTP(w, r)
 }
+
+// Refuse answers a request with an error as the API does, without looking at the request.
+func (g *Gateway) Refuse(w http.ResponseWriter, e *protocol.Error) { g.api.Refuse(w, e) }
 
 // Shed answers the first bytes of a connection in an overload, as session.Server.Shed describes.
 func (g *Gateway) Shed(request []byte) (answer []byte, next func(net.Conn)) {

@@ -57,8 +57,9 @@ func (n *Node) clientHandler(registry prometheus.Registerer) http.Handler {
 	mux.Handle("/", gateway)
 	mux.Handle("POST /mail/{inbox}", gateway.Recovering(n.startMail(registry)))
 	mux.Handle(protocol.WhatsAppCallback, gateway.Recovering(n.senders.WhatsApp.Webhook(n.app.Channels)))
+	handler := n.whileConfirmed(mux)
 	if n.opts.Middleware != nil {
-		return n.opts.Middleware(mux)
+		return n.opts.Middleware(handler)
 	}
-	return mux
+	return handler
 }

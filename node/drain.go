@@ -13,11 +13,15 @@ type drainState struct {
 	ordered bool // by an operator
 	leaving bool // it is being decommissioned
 	health  health.State
+
+	unconfirmed bool // its lease on the configuration has lapsed
 }
 
 // refusal returns why the node with this name serves no clients, or the empty string if it does.
 func (d *drainState) refusal(name string) string {
 	switch {
+	case d.unconfirmed:
+		return "the node cannot confirm its configuration with the leader of shard 0; see parley cluster status"
 	case d.leaving:
 		return "the node is being decommissioned; parley cluster drain --undo " + name + " ends this"
 	case d.ordered:
@@ -50,9 +54,23 @@ func (n *Node) leave() error {
 
 // changeDrain applies a change to readiness, the gateway and the gossip. After an error the other nodes learn of it later.
 func (n *Node) changeDrain(change func(*drainState)) error {
-	d, name := &n.peers.drain, n.peers.keys.Identity.Name()
+	d := &n.peers.drain
 	d.Lock()
 	defer d.Unlock()
+	n.changeRefusal(change)
+	state := member.Serving
+	switch {
+	case d.leaving:
+		state = member.Leaving
+	case d.ordered || d.health.Eviction != health.None:
+		state = member.Draining
+	}
+	return n.peers.members.Load().Set(func(i *member.Info) { i.State, i.Health = state, d.health.Health })
+}
+
+// changeRefusal applies a change to readiness and the gateway. The lock of the drainState must be held.
+func (n *Node) changeRefusal(change func(*drainState)) {
+	d, name := &n.peers.drain, n.peers.keys.Identity.Name()
 	before := d.refusal(name)
 	change(d)
 	refusal := d.refusal(name)
@@ -62,14 +80,6 @@ func (n *Node) changeDrain(change func(*drainState)) error {
 	} else if before == "" {
 		n.app.Gateway.Drain()
 	}
-	state := member.Serving
-	switch {
-	case d.leaving:
-		state = member.Leaving
-	case d.ordered || d.health.Eviction != health.None:
-		state = member.Draining
-	}
-	return n.peers.members.Load().Set(func(i *member.Info) { i.State, i.Health = state, d.health.Health })
 }
 
 // otherGateways returns the public URLs of the other nodes that clients may connect to; nil for a node that is alone.

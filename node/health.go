@@ -19,8 +19,8 @@ import (
 // questionDelays asks a node for its health.Delays.
 const questionDelays = "delays"
 
-// watchHealth drains this node of a cluster while it is degraded, and warns about its metrics and its data
-// folder, until peers.stopHealth is called.
+// watchHealth drains this node of a cluster while it is degraded or cannot confirm its configuration, and warns about
+// its metrics and its data folder, until peers.stopHealth is called.
 func (n *Node) watchHealth(registry *ops.Registry) {
 	p, members := n.peers, n.peers.members.Load()
 	cores := time.Duration(runtime.GOMAXPROCS(0))
@@ -36,6 +36,8 @@ func (n *Node) watchHealth(registry *ops.Registry) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { p.health.Run(ctx) })
+	p.lease.Store(n.newConfigLease())
+	running.Go(func() { p.lease.Load().Run(ctx) })
 	monitor := selfcheck.New(selfcheck.Options{Metrics: registry, Note: n.checks.Note, Now: n.opts.Now, Logger: n.log})
 	running.Go(func() { monitor.Run(ctx) })
 	running.Go(func() { n.watchDataFolder(ctx) })

@@ -21,6 +21,7 @@ import (
 	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
 	"parley/engine/id"
+	"parley/node/configlease"
 	"parley/node/core"
 	"parley/node/datadir"
 	"parley/node/keystore"
@@ -46,6 +47,8 @@ type peers struct {
 	stopHealth func()
 	watched    atomic.Bool // health is set, and so is the gateway of the node
 	drain      drainState
+	lease      atomic.Pointer[configlease.Lease] // nil while the node starts
+	host       atomic.Pointer[replica.Host]      // nil before bind
 	stop       []context.CancelFunc
 }
 
@@ -171,6 +174,7 @@ func (p *peers) bind(host *replica.Host, c *core.Core, load func() *rebalancer.L
 	if err != nil {
 		return err
 	}
+	p.host.Store(host)
 	p.rebalancer.Answer(p.requests)
 	p.Bind(host, c.Actors, p.Relays)
 	p.requests.AnswerKey(secretOf(host))

@@ -7,17 +7,22 @@ import (
 
 	"parley/cluster/link"
 	"parley/cluster/member"
-	"parley/engine/id"
 	"parley/internal/pace"
 )
 
 // refusedLook is how often a node without any leader checks whether it is refused permanently.
 const refusedLook = time.Second
 
-// led reports whether this node knows the leader of any shard, and so takes part in a cluster.
+// led reports whether this node takes part in a cluster: one of its own replicas has a leader, and its lease has not
+// lapsed. What it has heard about the leaders of other shards proves nothing, because it never forgets them.
 func (p *peers) led() bool {
-	for shard := range uint16(id.MaxShards) {
-		if leader, _ := p.Calls.Leader(shard); !leader.IsZero() {
+	host, lease := p.host.Load(), p.lease.Load()
+	if host == nil || lease != nil && lease.Lapsed() {
+		return false
+	}
+	for shard := range host.Shards() {
+		_, notHeld := host.Members(shard)
+		if leader, _ := host.Leader(shard); notHeld == nil && !leader.IsZero() {
 			return true
 		}
 	}
@@ -36,8 +41,8 @@ func (p *peers) abandoned(err error) {
 // this node's previous process, whose connections are not yet known to be broken.
 const copiedLooks = 10
 
-// leaveIfRefused ends the process of a node that was replaced, or whose data folder was copied to another process. It would
-// wait for its shards forever.
+// leaveIfRefused ends the process of a node that was replaced or decommissioned, or whose data folder was copied to
+// another process. It would wait for its shards forever.
 func (p *peers) leaveIfRefused(ctx context.Context) {
 	for copied := 1; ; copied++ {
 		if err := p.refused(member.ErrReplaced); err != nil {

@@ -196,6 +196,12 @@ func (a *API) problem(w http.ResponseWriter, name string, e *protocol.Error) {
 	a.encode(w, Problem{Type: "about:blank", Title: e.Message, Status: row.Status, Code: e.Code, RetryAfterMS: e.RetryAfterMS, Details: e.Details})
 }
 
+// Refuse answers a request that has reached no operation with a Problem.
+func (a *API) Refuse(w http.ResponseWriter, e *protocol.Error) {
+	w.Header().Set("Cache-Control", "no-store")
+	a.problem(w, "unknown", e)
+}
+
 // AnswerPanic is deferred by a handler, and ends its request with a Problem if it panics. It cannot know how far the handler has come, so
 // only the methods that change nothing get internal.
 func (a *API) AnswerPanic(w http.ResponseWriter, r *http.Request) {

@@ -1,0 +1,93 @@
+package node
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/cluster/replica"
+	"parley/gateway/protocol"
+	"parley/node/configlease"
+	"parley/service"
+)
+
+// newConfigLease returns the lease without which this node of a cluster refuses callers.
+func (n *Node) newConfigLease() *configlease.Lease {
+	return configlease.New(configlease.Options{Confirm: n.confirmConfig, Changed: n.applyConfigLease, Now: n.opts.Now})
+}
+
+// confirmConfig waits until this node has every change of the configuration that was committed before the call.
+func (n *Node) confirmConfig(ctx context.Context) error {
+	if n.decidesAlone() {
+		return nil
+	}
+	if err := n.confirmLeadership(ctx); err != nil {
+		return err
+	}
+	if refusal := service.SyncConfig(ctx, n.actors); refusal != nil {
+		return refusal
+	}
+	return nil
+}
+
+// decidesAlone reports whether this node has the only vote in shard 0, so that nothing is revoked without it.
+func (n *Node) decidesAlone() bool {
+	members, err := n.replicas.Members(0)
+	votesToo := func(m replica.Member) bool { return m.Node != n.peers.node && !m.Learner }
+	return err == nil && len(members) > 0 && !slices.ContainsFunc(members, votesToo)
+}
+
+// confirmLeadership asks a quorum if this node would read the configuration from its own log. A leader that was
+// suspended does not know yet that it has a successor.
+func (n *Node) confirmLeadership(ctx context.Context) error {
+	term, leads := n.actors.LocalShards().Leads(0)
+	if !leads {
+		return nil
+	}
+	result := make(chan error, 1)
+	n.replicas.ReadIndex(0, term, func(err error) { result <- err })
+	select {
+	case err := <-result:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// applyConfigLease sends the clients away after the lease has lapsed for this cause, or accepts them again.
+func (n *Node) applyConfigLease(cause error) {
+	if cause != nil {
+		n.log.Error("this node cannot confirm its configuration with the leader of shard 0, and refuses callers", "err", cause)
+	} else {
+		n.log.Info("this node has confirmed its configuration, and serves callers again")
+	}
+	n.peers.drain.Lock()
+	defer n.peers.drain.Unlock()
+	n.changeRefusal(func(d *drainState) { d.unconfirmed = cause != nil })
+}
+
+// whileConfirmed refuses all requests but those for public pages while the lease is not valid.
+func (n *Node) whileConfirmed(next http.Handler) http.Handler {
+	if n.peers == nil {
+		return next
+	}
+	lease := n.peers.lease.Load()
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if isPublicPage(r) || lease.Valid(r.Context()) {
+			next.ServeHTTP(w, r)
+			return
+		}
+		const text = "This server has no contact with its cluster. Trying again."
+		n.app.Gateway.Refuse(w, protocol.NewError(protocol.Busy).Say(text).After(time.Second))
+	})
+}
+
+// isPublicPage reports whether a request can neither use a credential nor change anything. A console that is loaded
+// from such pages goes on to another gateway by itself.
+func isPublicPage(r *http.Request) bool {
+	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
+	path := r.URL.Path
+	return reads && r.Header.Get("Authorization") == "" && path != "/ws" && !strings.HasPrefix(path, "/api/")
+}
