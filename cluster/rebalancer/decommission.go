@@ -26,8 +26,8 @@ type Decommission struct {
 }
 
 // Decommission takes the next step for a node that is to leave, and has to be repeated until the result is Done. It
-// keeps no state, so it also continues after a restart of any node. order puts the node into the state
-// member.Draining or member.Leaving.
+// continues after a restart of any node. order puts the node into the state member.Draining or member.Leaving, and is
+// called only when the log has the decision.
 //
 // Errors: ErrNoSuchNode, ErrStays, ErrNotReplaced, and those of order.
 func (s *Rebalancer) Decommission(
@@ -42,6 +42,10 @@ func (s *Rebalancer) Decommission(
 	if err != nil && !errors.Is(err, ErrStillAlive) {
 		return Decommission{}, err
 	}
+	if !m.Alive && m.State != member.Leaving {
+		const text = "%[1]s is gone: start it, or use parley cluster replace %[1]s: %[2]w"
+		return Decommission{}, fmt.Errorf(text, name, ErrStays)
+	}
 	status := Combine(s.opts.Host.Shards(), view, reports, s.opts.Now())
 	n := status.Nodes[slices.IndexFunc(status.Nodes, func(n NodeStatus) bool { return n.ID == m.ID })]
 	d := Decommission{Name: name, Leads: n.Leads, Held: n.Held, Waits: status.delay(view, m)}
@@ -49,7 +53,10 @@ func (s *Rebalancer) Decommission(
 		d.Clients = n.Load.Clients
 	}
 	if m.State != member.Leaving {
-		if err := s.mayLeave(view, m); err != nil {
+		if err := s.sameRelease(view); err != nil {
+			return Decommission{}, err
+		}
+		if err := s.askLeaving(ctx, asks, reports, leavingRequest{Node: m.ID}); err != nil {
 			return Decommission{}, err
 		}
 		if d.Clients > 0 { // they leave first, because the other nodes answer slowly while they index the replicas
@@ -65,19 +72,12 @@ func (s *Rebalancer) Decommission(
 	return d, err
 }
 
-// mayLeave returns why a node must not begin to leave.
-func (s *Rebalancer) mayLeave(view member.View, m member.Member) error {
-	if !m.Alive {
-		return fmt.Errorf("%s is gone: start it, or use parley cluster replace %s: %w", m.Name, m.Name, ErrStays)
-	}
-	for _, other := range view.Members {
-		if other.Alive && other.Newest < s.opts.Newest {
-			return fmt.Errorf("%s runs an earlier release: finish the upgrade first: %w", other.Name, ErrStays)
+// sameRelease returns ErrStays while a node runs an earlier release, which would decide a decommission by itself.
+func (s *Rebalancer) sameRelease(view member.View) error {
+	for _, m := range view.Members {
+		if m.Alive && m.Newest < s.opts.Newest {
+			return fmt.Errorf("%s runs an earlier release: finish the upgrade first: %w", m.Name, ErrStays)
 		}
-	}
-	if others := staying(view, m); len(others) < placement.Copies {
-		return fmt.Errorf("without %s only %d running nodes would be left for %d copies: add a node first: %w",
-			m.Name, len(others), placement.Copies, ErrStays)
 	}
 	return nil
 }

@@ -24,10 +24,11 @@ const answerWithin = 2 * time.Second
 func (s *Rebalancer) Answer(asks *member.PeerRequests) {
 	asks.Answer(questionReport, func(id.ID, []byte) ([]byte, error) { return json.Marshal(s.Report()) })
 	asks.Answer(questionRaise, s.answerRaise)
-	asks.Answer(questionReplaced, func(_ id.ID, body []byte) ([]byte, error) {
+	asks.Answer(questionLeaving, func(_ id.ID, body []byte) ([]byte, error) { return s.answerLeaving(asks, body) })
+	asks.Answer(questionReplaced, func(from id.ID, body []byte) ([]byte, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), raiseWithin)
 		defer cancel()
-		return s.answerReplaced(ctx, body)
+		return s.answerReplaced(ctx, from, body)
 	})
 }
 

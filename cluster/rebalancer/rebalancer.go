@@ -23,6 +23,8 @@ type Rebalancer struct {
 	plans   [2]cached               // one for shards with all of their replicas, and one for those with fewer
 	records records
 
+	deciding chan struct{} // has an element while the row of the leaving nodes is read, checked and written
+
 	mu struct {
 		sync.Mutex
 		seen  observation
@@ -57,6 +59,8 @@ func New(opts Options) (*Rebalancer, error) {
 	s := &Rebalancer{
 		opts: opts, self: opts.Host.NodeID(), began: opts.Now(), busy: opts.Now(),
 		records: records{host: opts.Host, members: opts.Members, newest: opts.Newest},
+
+		deciding: make(chan struct{}, 1),
 	}
 	s.mu.seen.shards = make([]shard, opts.Host.Shards())
 	s.beganEmpty = !s.votes()

@@ -41,10 +41,15 @@ type versioned struct {
 	Version int `json:"v"`
 }
 
+// leavingRow contains the ids of the nodes that are being decommissioned. It is no field of their records, because those
+// are rewritten whenever an address changes, also by earlier releases.
+var leavingRow = []byte("leaving")
+
 // recorded contains the decoded rows.
 type recorded struct {
 	nodes   map[id.ID]record
 	version int // 0: there is no row
+	leaving []id.ID
 }
 
 // record is the value of a node's row. Unknown fields are lost, because rows are always written completely.
@@ -114,14 +119,18 @@ func readRecords(load Loader) (recorded, error) {
 		}
 		var k record
 		var v versioned
+		var leaving []id.ID
 		rest, ours := bytes.CutPrefix(row.Rest, nodeRow)
 		switch {
 		case bytes.Equal(row.Rest, versionRow) && json.Unmarshal(row.Value, &v) == nil:
 			known.version = v.Version
+		case bytes.Equal(row.Rest, leavingRow) && json.Unmarshal(row.Value, &leaving) == nil:
+			known.leaving = leaving
 		case ours && len(rest) == len(id.ID{}) && json.Unmarshal(row.Value, &k) == nil:
 			known.nodes[id.FromBytes(rest)] = k
 		}
 	}
+	known.leaving = slices.DeleteFunc(known.leaving, func(node id.ID) bool { return known.nodes[node].Replaced })
 	if known.version == 0 && len(known.nodes) > 0 {
 		known.version = 1
 	}
@@ -137,7 +146,7 @@ func nodeIs(node id.ID, k record) journal.Row {
 func rowOf(name []byte, value any) journal.Row {
 	data, err := json.Marshal(value)
 	if err != nil {
-		panic(err) // a record contains only strings, numbers and a bool
+		panic(err) // a record contains only strings, numbers, ids and a bool
 	}
 	return journal.Row{Sub: journal.SubRows, Rest: name, Value: data}
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"parley/cluster/member"
 	"parley/engine/id"
@@ -51,7 +52,7 @@ func (s *Rebalancer) recordReplaced(ctx context.Context, asks *member.PeerReques
 		ctx, cancel := context.WithTimeout(ctx, raiseWithin)
 		defer cancel()
 		if node == s.self {
-			_, err := s.answerReplaced(ctx, body)
+			_, err := s.answerReplaced(ctx, s.self, body)
 			return err
 		}
 		_, err = asks.Ask(ctx, node, questionReplaced, body)
@@ -69,8 +70,12 @@ func (s *Rebalancer) recordReplaced(ctx context.Context, asks *member.PeerReques
 	return unsaid, nil
 }
 
+// lastAnswerWithin is how long a node that has reported its own decommission stays connected. It needs the answers of
+// all nodes, and has to pass the result on to the operator before it ends.
+const lastAnswerWithin = 2 * time.Second
+
 // answerReplaced marks a node as replaced, and records it on the leader of shard 0.
-func (s *Rebalancer) answerReplaced(ctx context.Context, body []byte) ([]byte, error) {
+func (s *Rebalancer) answerReplaced(ctx context.Context, from id.ID, body []byte) ([]byte, error) {
 	var k replacedRequest
 	if err := json.Unmarshal(body, &k); err != nil || k.ID.IsZero() || k.ID == s.self {
 		return nil, fmt.Errorf("rebalancer: not a node to replace: %w", errors.Join(err, ErrNoSuchNode))
@@ -85,6 +90,11 @@ func (s *Rebalancer) answerReplaced(ctx context.Context, body []byte) ([]byte, e
 	case k.Write:
 		return nil, ErrNotLed // the leader has changed; without a row, the node would be accepted again after a restart
 	}
-	s.opts.Members.AddRecorded([]member.Record{k.Record})
+	refuse := func() { s.opts.Members.AddRecorded([]member.Record{k.Record}) }
+	if from == k.ID {
+		time.AfterFunc(lastAnswerWithin, refuse)
+	} else {
+		refuse()
+	}
 	return nil, nil
 }

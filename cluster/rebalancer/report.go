@@ -34,6 +34,8 @@ type Report struct {
 
 	// Gone are the nodes that are not alive. Only the leader of shard 0 reports them, which has the records of all nodes.
 	Gone []member.Record `json:"gone,omitempty"`
+	// Leaving are the nodes whose decommission is in the log. Only the leader of shard 0 reports them.
+	Leaving []id.ID `json:"leaving,omitempty"`
 }
 
 // Load is what a node is busy with.
@@ -72,6 +74,10 @@ func (s *Rebalancer) Report() Report {
 		if !m.Alive && !m.Replaced && s.opts.Host.Term(0) != 0 {
 			r.Gone = append(r.Gone, member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Zone: m.Zone, Newest: m.Newest})
 		}
+	}
+	if s.opts.Host.Term(0) != 0 {
+		known, _ := readRecords(s.opts.Host.Load) // a damaged disk is reported by other callers
+		r.Leaving = known.leaving
 	}
 	for n := range seen.shards {
 		if len(seen.shards[n].voters) > 0 {

@@ -63,6 +63,8 @@ type NodeStatus struct {
 	Silent  bool   `json:"silent,omitempty"` // alive, but has not answered the request for this status, so Leads is unknown
 	member.Health
 
+	Decommissioning bool `json:"decommissioning,omitempty"` // its decommission was begun, and is neither finished nor undone
+
 	Load           *Load `json:"load,omitempty"`            // nil: it has not answered, or its release does not report it
 	LeadsUnindexed int   `json:"leads_unindexed,omitempty"` // shards that it leads without complete indexes
 
@@ -107,6 +109,11 @@ func Combine(shards uint16, view member.View, reports []Report, now time.Time) S
 	for _, r := range reports {
 		b.version(r, led)
 		b.consumers(r)
+		for _, node := range r.Leaving {
+			if i, listed := b.at[node]; listed {
+				b.s.Nodes[i].Decommissioning = true
+			}
+		}
 		n := b.node(r.Node)
 		n.Keys, n.Load = r.Keys, r.Load
 		for _, m := range r.Moves {

@@ -73,22 +73,30 @@ func (s *Server) requestDrain(ctx context.Context, o DrainRequest) error {
 		if m.Name != o.Node {
 			continue
 		}
-		if m.ID == s.opts.Cluster.Self {
-			return s.opts.Cluster.Drain(!o.Undo)
+		if err := s.drainMember(ctx, m, !o.Undo); err != nil || !o.Undo {
+			return err
 		}
-		body := []byte{1}
-		if o.Undo {
-			body[0] = 0
-		}
-		ctx, cancel := context.WithTimeout(ctx, askWithin)
-		defer cancel()
-		_, err := s.opts.Cluster.Requests.Ask(ctx, m.ID, questionDrain, body)
-		if err != nil && !m.Alive {
-			return fmt.Errorf("%s is gone: start it, or see parley cluster replace", m.Name)
-		}
-		return err
+		return s.opts.Cluster.Rebalancer.Keep(ctx, s.opts.Cluster.Requests, m.ID)
 	}
 	return fmt.Errorf("%w: %s; the nodes are %s", rebalancer.ErrNoSuchNode, o.Node, strings.Join(names, ", "))
+}
+
+// drainMember begins or ends the drain of a node.
+func (s *Server) drainMember(ctx context.Context, m member.Member, on bool) error {
+	if m.ID == s.opts.Cluster.Self {
+		return s.opts.Cluster.Drain(on)
+	}
+	body := []byte{0}
+	if on {
+		body[0] = 1
+	}
+	ctx, cancel := context.WithTimeout(ctx, askWithin)
+	defer cancel()
+	_, err := s.opts.Cluster.Requests.Ask(ctx, m.ID, questionDrain, body)
+	if err != nil && !m.Alive {
+		return fmt.Errorf("%s is gone: start it, or see parley cluster replace", m.Name)
+	}
+	return err
 }
 
 // answerDrain handles the request of another node.

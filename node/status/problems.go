@@ -104,6 +104,8 @@ func nodeFault(n rebalancer.NodeStatus) string {
 		return "is " + n.Describe()
 	case n.Degraded != "":
 		return "is degraded: " + n.Describe()
+	case n.Decommissioning && n.State == member.Serving.String():
+		return "has an unfinished decommission: run parley cluster decommission again, or parley cluster drain --undo"
 	case n.State != member.Serving.String():
 		return "is " + n.State
 	}
