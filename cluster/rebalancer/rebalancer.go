@@ -23,12 +23,15 @@ type Rebalancer struct {
 	plans   [2]cached               // one for shards with all of their replicas, and one for those with fewer
 	records records
 
+	finalPlan cached // the plan for the time when all running nodes count
+
 	deciding chan struct{} // has an element while the row of the leaving nodes is read, checked and written
 
 	mu struct {
 		sync.Mutex
-		seen  observation
-		moves []Move
+		seen    observation
+		moves   []Move
+		pending Pending
 	}
 	marked int            // cluster version in the marker of this node's data folder
 	beyond map[uint16]int // shards led by this node that need a newer version, with that version; 0: unknown
@@ -252,9 +255,10 @@ func (s *Rebalancer) move(g *observation, transfers int) {
 			transfers--
 		}
 	}
+	pending := s.pending(g, places)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.mu.seen, s.mu.moves = *g, moves
+	s.mu.seen, s.mu.moves, s.mu.pending = *g, moves, pending
 }
 
 // replicas returns the number of a shard's replicas on nodes that were not replaced.

@@ -22,6 +22,8 @@ type Report struct {
 	Shards []LedShard `json:"shards"`
 	Moves  []Move     `json:"moves,omitempty"`
 
+	Pending Pending `json:"pending,omitzero"`
+
 	Release     string              `json:"release,omitempty"`
 	Version     int                 `json:"version,omitempty"` // cluster version that this node knows
 	Unsupported []UnsupportedEntity `json:"beyond,omitempty"`
@@ -66,10 +68,11 @@ type ReplicaReport struct {
 // Report returns the report of this node as of the last step.
 func (s *Rebalancer) Report() Report {
 	s.mu.Lock()
-	seen, moves := s.mu.seen, s.mu.moves
+	seen, moves, pending := s.mu.seen, s.mu.moves, s.mu.pending
 	s.mu.Unlock()
 	r := Report{Node: s.self, Moves: moves, Release: s.opts.Release, Version: s.opts.Members.Version(), Unsupported: s.opts.Unsupported(), Detours: s.detours(),
 		Consumers: s.opts.Consumers(), Keys: s.opts.Keys, RoundTrips: s.roundTrips(), Load: s.opts.Load()}
+	r.Pending = pending
 	for _, m := range seen.members {
 		if !m.Alive && !m.Replaced && s.opts.Host.Term(0) != 0 {
 			r.Gone = append(r.Gone, member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Zone: m.Zone, Newest: m.Newest})

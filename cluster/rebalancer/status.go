@@ -22,6 +22,11 @@ type Status struct {
 	Safe   bool           `json:"safe"`             // any single node can fail without a shard becoming unavailable or depending on a degraded node
 	Stands []string       `json:"stands,omitempty"` // reasons why this is not the case, as sentences
 
+	Rebalancing Pending `json:"rebalancing,omitzero"` // zero: all shards are as planned
+	// Removed is the number of nodes that were replaced or decommissioned, or lost before a recovery. Nodes lists such a
+	// node only while it has replicas.
+	Removed int `json:"removed,omitempty"`
+
 	Shard0Leader string `json:"shard0_leader,omitempty"` // name of the node that leads shard 0; empty: no node that answered
 
 	Zones       []ZoneStatus `json:"zones,omitempty"`        // sorted by name
@@ -109,6 +114,8 @@ func Combine(shards uint16, view member.View, reports []Report, now time.Time) S
 	for _, r := range reports {
 		b.version(r, led)
 		b.consumers(r)
+		b.s.Rebalancing.Replicas += r.Pending.Replicas
+		b.s.Rebalancing.Leaders += r.Pending.Leaders
 		for _, node := range r.Leaving {
 			if i, listed := b.at[node]; listed {
 				b.s.Nodes[i].Decommissioning = true
@@ -168,6 +175,7 @@ func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time)
 		switch {
 		case m.Replaced:
 			n.State = "replaced"
+			b.s.Removed++
 		case !m.Alive:
 			n.State = "gone"
 		default:
@@ -267,13 +275,14 @@ func (b *statusBuilder) done() Status {
 			s.Stands = append(s.Stands, n.Name+" did not answer, so it is not known which shards it leads")
 		}
 	}
-	if fewer := len(s.Nodes); len(b.weak) > 0 && fewer < placement.Copies {
+	if fewer := len(s.Nodes) - s.Removed; len(b.weak) > 0 && fewer < placement.Copies {
 		s.Stands = append(s.Stands, fmt.Sprintf("the cluster has %d nodes; with %d it could lose any one of them", fewer, placement.Copies))
 	}
 	b.tellIndexes()
 	s.Safe = len(s.Stands) == 0
 	s.Upgrade = s.upgrade()
 	slices.SortStableFunc(s.Closed, func(a, b ClosedStatus) int { return cmp.Compare(a.Shard, b.Shard) })
+	s.Nodes = slices.DeleteFunc(s.Nodes, func(n NodeStatus) bool { return n.State == "replaced" && n.Held == 0 })
 	slices.SortStableFunc(s.Nodes, func(a, b NodeStatus) int { return cmp.Compare(a.Name, b.Name) })
 	b.tellZones()
 	slices.SortFunc(s.Moves, func(a, b MoveStatus) int { return cmp.Compare(a.Shard, b.Shard) })

@@ -200,3 +200,44 @@ func TestALaggingReplicaMayBeNeeded(t *testing.T) {
 		t.Errorf("the reasons are %q", s.Stands)
 	}
 }
+
+func TestReplacedNodesLeaveTheListWithTheirLastReplica(t *testing.T) {
+	view := three()
+	view.Members[2].Replaced, view.Members[3].Replaced = true, true
+	var replicas []rebalancer.ReplicaReport
+	for n := range byte(3) {
+		replicas = append(replicas, rebalancer.ReplicaReport{Node: nodeID(n + 1), Active: n < 2})
+	}
+	reports := []rebalancer.Report{{Node: nodeID(1), Shards: []rebalancer.LedShard{reportedLeader(0, 1, replicas...)}}}
+	s := rebalancer.Combine(1, view, reports, statusNow)
+	if len(s.Nodes) != 3 || s.Nodes[2].Name != "c" || s.Removed != 2 {
+		t.Errorf("%d nodes were removed, and the list is %+v", s.Removed, s.Nodes)
+	}
+	if !strings.Contains(strings.Join(s.Stands, "; "), "the cluster has 2 nodes") {
+		t.Errorf("the reasons are %q", s.Stands)
+	}
+}
+
+func TestStatusShowsRebalancingThatHasNotBegun(t *testing.T) {
+	inBubble(t, func(w *world) {
+		a, b, c := w.add("a"), w.add("b"), w.add("c")
+		balanced := func(on ...*node) {
+			w.t.Helper()
+			w.until("settled", 2*time.Minute, func() bool { return w.settled(on...) })
+			w.pass(2 * time.Second)
+			if s := a.rebalancer.Status(w.t.Context(), a.asks); s.Rebalancing != (rebalancer.Pending{}) {
+				w.t.Errorf("on %d nodes, %+v is pending", len(on), s.Rebalancing)
+			}
+		}
+		balanced(a, b, c)
+		d := w.add("d")
+		w.pass(10 * time.Second)
+		s := a.rebalancer.Status(w.t.Context(), a.asks)
+		var text strings.Builder
+		const want = "rebalancing is not complete: the replicas of 6 shards and the leaders of"
+		if s.Text(&text) != nil || len(s.Moves) > 0 || !strings.Contains(text.String(), want) {
+			w.t.Errorf("while d waits for its replicas:\n%s", &text)
+		}
+		balanced(a, b, c, d)
+	})
+}

@@ -54,6 +54,7 @@ func (s *Status) Text(w io.Writer) error {
 	} else if s.Led < s.Shards { // otherwise the status is that of an earlier release
 		fmt.Fprintln(w, "the leader of shard 0 is not known")
 	}
+	s.textPending(w)
 	for i, m := range s.Moves {
 		if i == maxMovesShown {
 			fmt.Fprintf(w, "and %d more shards move\n", len(s.Moves)-i)

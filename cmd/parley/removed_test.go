@@ -3,7 +3,9 @@
 package main
 
 import (
+	"context"
 	"errors"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -93,4 +95,34 @@ func TestANodeThatIsCutOffRefusesCallers(t *testing.T) {
 	eventually(t, "the node serves again", func() bool {
 		return client.REST(ctx, alone.at.URL, session, "config", struct{}{}, nil) == nil && alone.ready(t)
 	})
+}
+
+// The command is sent to the node that leaves, which has to answer before it ends.
+func TestADecommissionedNodeEnds(t *testing.T) {
+	testlevel.Proof(t)
+	t.Parallel()
+	nodes, _ := startCluster(t, "a", "b", "c", "d")
+	d := nodes["d"]
+	eventually(t, "d has its replicas", func() bool {
+		s := d.status(t)
+		return s.Safe && len(s.Nodes) == 4 && s.Nodes[3].Held > 0 && s.Rebalancing.Replicas == 0
+	})
+	runProgram(t, "parley", "cluster", "decommission", "d", "--ops", d.ops())
+
+	ctx, cancel := context.WithTimeout(t.Context(), settleWithin)
+	defer cancel()
+	running := d.process
+	d.process = nil
+	context.AfterFunc(ctx, func() { _ = running.Process.Kill() })
+	if err := running.Wait(); running.ProcessState.ExitCode() != 1 {
+		t.Fatalf("the node has ended with %v", err)
+	}
+	again := exec.CommandContext(ctx, running.Path, running.Args[1:]...)
+	again.Args[0] = running.Args[0]
+	if out, err := again.CombinedOutput(); again.ProcessState.ExitCode() != 1 {
+		t.Errorf("after a restart, it has ended with %v: %s", err, out)
+	}
+	if s := nodes["a"].status(t); len(s.Nodes) != 3 || s.Removed != 1 {
+		t.Errorf("the status lists %+v", s.Nodes)
+	}
 }

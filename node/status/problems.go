@@ -64,8 +64,11 @@ func clusterProblems(c *rebalancer.Status) (all []Problem) {
 		}
 	}
 	// Whoever runs one node, or fewer than three zones, has chosen not to survive the loss of one.
+	// A node that is left of a larger cluster, as after a recovery, is alone by no choice.
 	if len(c.Stands) > 0 && nodes > 1 {
 		add(kindRedundancy, "the cluster cannot lose a node", nil, c.Stands...)
+	} else if nodes == 1 && c.Removed > 0 {
+		add(kindRedundancy, "the cluster has lost all other nodes, and its data has a single copy: add two nodes", nil)
 	}
 	if len(c.ZoneReasons) > 0 && len(c.Zones) >= placement.Copies {
 		add(kindRedundancy, "the cluster cannot lose a zone", nil, c.ZoneReasons...)

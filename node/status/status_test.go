@@ -60,9 +60,14 @@ func TestLastLine(t *testing.T) {
 	}{
 		{"healthy", func(*status.Input, *rebalancer.Status) {}, "backup: none is known", ""},
 		{"a single node", func(_ *status.Input, c *rebalancer.Status) {
-			c.Nodes[1].State, c.Nodes[2].State = "replaced", "replaced"
-			c.Stands = []string{"10 shards would stop without a"}
+			c.Nodes, c.Stands = c.Nodes[:1], []string{"10 shards would stop without a"}
 		}, "cannot lose a node", ""},
+		{"a single node after a recovery", func(_ *status.Input, c *rebalancer.Status) {
+			c.Nodes, c.Stands, c.Removed = c.Nodes[:1], []string{"10 shards would stop without a"}, 2
+		}, "", "the cluster has lost all other nodes, and its data has a single copy: add two nodes"},
+		{"a node was restarted in its decommission", func(_ *status.Input, c *rebalancer.Status) {
+			c.Nodes[2].Decommissioning = true
+		}, "", "c has an unfinished decommission: run parley cluster decommission again, or parley cluster drain --undo"},
 		{"two zones", func(_ *status.Input, c *rebalancer.Status) {
 			c.Zones, c.ZoneReasons = make([]rebalancer.ZoneStatus, 2), []string{"10 shards would stop without zone x"}
 		}, "", ""},
