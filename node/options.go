@@ -59,6 +59,8 @@ type Options struct {
 	// Exit ends the process when the node's log has failed, or its cluster refuses it. The reason was logged before. Exit must not return, and outside
 	// of tests it must not panic, because the supervisor of an actor could recover. nil: panics.
 	Exit func()
+	// ExitRemoved is Exit for a node that was replaced or decommissioned, and that no restart can help. nil: Exit.
+	ExitRemoved func()
 
 	// Middleware wraps the handler for clients; nil: it is used as it is.
 	Middleware func(http.Handler) http.Handler
@@ -77,6 +79,9 @@ func (o *Options) ensureDefaults() {
 	}
 	if o.Exit == nil {
 		o.Exit = func() { panic("node: the node cannot continue; its log has the reason") }
+	}
+	if o.ExitRemoved == nil {
+		o.ExitRemoved = o.Exit
 	}
 }
 

@@ -46,7 +46,8 @@ const copiedLooks = 10
 func (p *peers) leaveIfRefused(ctx context.Context) {
 	for copied := 1; ; copied++ {
 		if err := p.refused(member.ErrReplaced); err != nil {
-			p.leave(err)
+			p.log.Error("this node was removed from the cluster, and the process ends", "err", err)
+			p.opts.ExitRemoved()
 		}
 		switch err := p.refused(link.ErrCopied); {
 		case err == nil:

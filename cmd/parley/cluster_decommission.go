@@ -32,7 +32,8 @@ func (c *decommissionCmd) Run(ctx context.Context, s streams) error {
 			return c.unfinished(err)
 		}
 		if d.Done {
-			fmt.Fprintf(s.Out, "%s has left the cluster. Stop it and delete its data folder, which is refused from now on\n", c.Node)
+			fmt.Fprintf(s.Out, "%s has left the cluster, and ends by itself. "+
+				"Remove its service and delete its data folder, which is refused from now on\n", c.Node)
 			return nil
 		}
 		line := fmt.Sprintf("%s leads %d shards, holds %d and has %d clients", c.Node, d.Leads, d.Held, d.Clients)

@@ -119,6 +119,9 @@ func startTraces(o *node.Options) (stop func()) {
 	return stop
 }
 
+// exitRemoved is the exit code of a node that was replaced or decommissioned. A service manager should not restart it.
+const exitRemoved = 4
+
 // nodeOptions returns the options of a node in this process, without its listeners. Its log is written to stderr.
 func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 	log, err := ops.NewLogger(stderr, conf.Log.Format, conf.Log.Level)
@@ -136,5 +139,6 @@ func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 	return node.Options{
 		Config: conf, Network: network, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Memory: debug.SetMemoryLimit(-1),
 		Now: wallClock, Rand: rand.Reader, Logger: log, Exit: func() { os.Exit(1) },
+		ExitRemoved: func() { os.Exit(exitRemoved) },
 	}, nil
 }

@@ -114,12 +114,12 @@ func TestADecommissionedNodeEnds(t *testing.T) {
 	running := d.process
 	d.process = nil
 	context.AfterFunc(ctx, func() { _ = running.Process.Kill() })
-	if err := running.Wait(); running.ProcessState.ExitCode() != 1 {
+	if err := running.Wait(); running.ProcessState.ExitCode() != exitRemoved {
 		t.Fatalf("the node has ended with %v", err)
 	}
 	again := exec.CommandContext(ctx, running.Path, running.Args[1:]...)
 	again.Args[0] = running.Args[0]
-	if out, err := again.CombinedOutput(); again.ProcessState.ExitCode() != 1 {
+	if out, err := again.CombinedOutput(); again.ProcessState.ExitCode() != exitRemoved {
 		t.Errorf("after a restart, it has ended with %v: %s", err, out)
 	}
 	if s := nodes["a"].status(t); len(s.Nodes) != 3 || s.Removed != 1 {
