@@ -19,6 +19,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/auth"
+	"parley/gateway/failures"
 	"parley/gateway/files"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
@@ -55,6 +56,7 @@ type API struct {
 	bots      limit.Buckets[id.ID] // by bot: the commands of all its conversations, apart from chunks, which could otherwise crowd out its answers
 	messages  limit.Buckets[id.ID] // by customer
 	answers   *prometheus.CounterVec
+	failures  failures.Counter
 	writes    prometheus.Histogram
 
 	displaySockets *semaphore.Weighted
@@ -76,6 +78,7 @@ func New(o Options) *API {
 	a.messages.Rate, a.messages.Burst = o.Limits.Messages, o.Limits.Burst
 	a.answers = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_rest_answers_total", Help: "Answers over REST by operation and how they ended: ok or the code of the error."}, []string{"operation", "result"})
+	a.failures = failures.NewCounter(o.Registerer, "rest")
 	a.writes = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Name: "parley_rest_write_seconds", Help: "From a request over REST to its answer, for the commands that are sent to an entity."})
 	if o.Registerer != nil {
@@ -189,6 +192,7 @@ type Problem struct {
 
 func (a *API) problem(w http.ResponseWriter, name string, e *protocol.Error) {
 	a.answers.WithLabelValues(name, e.Code).Inc()
+	a.failures.Count(e.Code)
 	row := e.Row()
 	protocol.SetRetryAfter(w.Header(), e)
 	w.Header().Set("Content-Type", "application/problem+json")

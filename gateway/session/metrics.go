@@ -5,6 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"parley/gateway/failures"
 	"parley/internal/labelled"
 )
 
@@ -12,6 +13,7 @@ type metrics struct {
 	sessions  *prometheus.GaugeVec
 	closes    *prometheus.CounterVec
 	commands  func(commandLabels) prometheus.Counter
+	failures  failures.Counter
 	ack       prometheus.Histogram
 	hello     prometheus.Histogram
 	frameWait prometheus.Histogram
@@ -44,6 +46,7 @@ func newMetrics(r prometheus.Registerer) *metrics {
 		sessions:  prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "parley_sessions", Help: "WebSocket connections by who is on them."}, []string{"role"}),
 		closes:    vec("closes_total", "Connections closed by this side, by close code.", "code"),
 		commands:  labelled.Cache(func(l commandLabels) prometheus.Counter { return commands.WithLabelValues(l.command, l.result) }),
+		failures:  failures.NewCounter(r, "websocket"),
 		ack:       seconds("ack_seconds", "From a command's frame to its answer."),
 		hello:     seconds("hello_seconds", "From a hello to its answer, with the wait for its turn."),
 		frameWait: seconds("frame_wait_seconds", "From reading a frame to decoding it, which parley_session_ack_seconds does not include."),
@@ -65,5 +68,6 @@ func newMetrics(r prometheus.Registerer) *metrics {
 
 func (m *metrics) answered(command, result string, took time.Duration) {
 	m.commands(commandLabels{command, result}).Inc()
+	m.failures.Count(result)
 	m.ack.Observe(took.Seconds())
 }

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	dto "github.com/prometheus/client_model/go"
+
+	"parley/gateway/failures"
 )
 
 // objective is a share of commands that must be good. The group parley-objectives of the alerts has the same ones.
@@ -35,19 +37,15 @@ var burnRates = []struct {
 	{6, longestWindow, 30 * time.Minute},
 }
 
-var (
-	// commandResults are not inputs, because samples would keep their many series.
-	commandResults = []string{"parley_session_commands_total", "parley_rest_answers_total"}
-	// serverFailures are the codes of the errors that parley itself causes.
-	serverFailures = []string{"busy", "unknown", "internal", "disk_full", "quarantined"}
-)
+// commandResults are not inputs, because samples would keep their many series.
+var commandResults = []string{"parley_session_commands_total", "parley_rest_answers_total"}
 
 // count is a number of commands, and how many of them have missed an objective.
 type count struct{ bad, all float64 }
 
 func countFailures(families []*dto.MetricFamily) (c count) {
 	isFailure := func(l *dto.LabelPair) bool {
-		return l.GetName() == "result" && slices.Contains(serverFailures, l.GetValue())
+		return l.GetName() == "result" && slices.Contains(failures.Codes, l.GetValue())
 	}
 	for _, family := range families {
 		if !slices.Contains(commandResults, family.GetName()) {
