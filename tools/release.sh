@@ -36,7 +36,7 @@ package() {
   local v=${version//-/\~} # 1.2.3~rc1 comes before 1.2.3
   local root=release/build/deb-$1 name=parley_${v}_$1.deb
   install -D -m 755 "$2" "$root/usr/bin/parley"
-  install -D -m 644 deploy/parley.service "$root/lib/systemd/system/parley.service"
+  install -D -m 644 -t "$root/lib/systemd/system" deploy/parley.service deploy/parley-probe.service
   install -D -m 644 deploy/debian/default "$root/etc/default/parley"
   install -D -m 644 -t "$root/usr/share/doc/parley" LICENSE NOTICE "${2%/*}/THIRD_PARTY" CHANGELOG.md
   local page

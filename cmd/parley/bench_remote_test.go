@@ -136,6 +136,13 @@ func TestLoadTestCleansUpAfterAnInterruptAndACrash(t *testing.T) {
 	}
 	runProgram(t, "parley", c.bench("clean")...)
 	c.wantUnchanged("bench clean")
+	config, err := c.api.ReadConfig(t.Context())
+	do(t, err)
+	for _, inbox := range config.Inboxes {
+		if (fixture.ValueOf(inbox.RetentionDays) == 1) != fixture.IsOfLoadTest(inbox.ID) {
+			t.Errorf("the inbox %s keeps its conversations for %d days", inbox.Name, fixture.ValueOf(inbox.RetentionDays))
+		}
+	}
 }
 
 func TestTwoGeneratorsShareACopyOfTheCentre(t *testing.T) {

@@ -187,6 +187,31 @@ func TestChartObjects(t *testing.T) {
 	}
 }
 
+func TestChartRunsTheProbe(t *testing.T) {
+	t.Parallel()
+	const secret, probe = "probe.existingSecret=key", "Deployment/parley-probe"
+	r := render(t, "parley", "-f", documentedValues(t), "--set", secret, "--set", "caBundle.configMap=company")
+	labels := "map[app.kubernetes.io/instance:parley app.kubernetes.io/name:parley-probe]"
+	for _, tt := range []struct{ object, path, want string }{
+		{probe, container + "args", "[probe --url=https://chat.example.org --listen=:9091]"},
+		{probe, container + "envFrom", "[map[secretRef:map[name:key]]]"},
+		{probe, container + "env[0].name", "PARLEY_OUTGOING_CA_FILE"},
+		{probe, podSpec + "volumes[0].configMap.name", "company"},
+		{probe, "spec.template.metadata.labels", labels},
+		{"Service/parley-probe", "spec.selector", labels},
+		{"Service/parley-probe", "metadata.labels", labels},
+		{"ServiceMonitor/parley-probe", "spec.selector.matchLabels", labels},
+	} {
+		if got := r.text(t, tt.object, tt.path); got != tt.want {
+			t.Errorf("%s, %s: %s, want %s", tt.object, tt.path, got, tt.want)
+		}
+	}
+	_, err := helm(t, "template", "parley", chart, "--set", secret)
+	if err == nil || !strings.Contains(err.Error(), "needs the public address") {
+		t.Errorf("a probe without a public address: %v", err)
+	}
+}
+
 func TestChartPassesTheZoneOn(t *testing.T) {
 	t.Parallel()
 	labelled := render(t, "parley", "-f", configFile(t, kubernetesExample(t, "From Kubernetes 1.35")), "--set", "topologySpreadConstraints[0].maxSkew=2")

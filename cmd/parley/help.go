@@ -15,7 +15,7 @@ func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
 	}
 	w := tabwriter.NewWriter(ctx.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "Usage: parley <command>. Add --help to a command for its subcommands and flags.\n")
-	fmt.Fprintf(w, "%s\n\n", ctx.Model.Help)
+	fmt.Fprintf(w, "%s\n", ctx.Model.Help)
 	previous := ""
 	for _, command := range ctx.Model.Children {
 		section := command.Tag.Get("section")

@@ -29,6 +29,7 @@ type cli struct {
 	Config  configCmd  `cmd:"" section:"Run" summary:"Create, check and show a node's configuration." help:"Create, check and show the configuration of a node."`
 	Cluster clusterCmd `cmd:"" section:"Run" summary:"Manage the keys and nodes of a cluster." help:"Manage the keys and nodes of a cluster."`
 	Admin   adminCmd   `cmd:"" section:"Run" summary:"Get a sign-in link, or resume a restored centre." help:"Get a sign-in link, or resume a restored centre. Needs the data folder of a running node."`
+	Probe   probeCmd   `cmd:"" section:"Run" summary:"Measure availability through the public address." help:"Keep one test conversation going through the public address, and serve the result to Prometheus."`
 	Version versionCmd `cmd:"" section:"Run" summary:"Print the version." help:"Print version, commit and Go version."`
 
 	Backup      backupCmd      `cmd:"" section:"Store" summary:"Create, check and list backups." help:"Create, check and list backups."`

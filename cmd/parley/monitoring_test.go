@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"parley/bench/probe"
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
@@ -54,6 +56,16 @@ func TestMonitoring(t *testing.T) {
 		do(t, err)
 		return strings.Contains(string(metrics), "\nparley_problems{")
 	})
+	for _, transport := range []string{"websocket", "rest"} {
+		series := fmt.Sprintf("\nparley_command_failures_total{result=\"disk_full\",transport=%q} 0\n", transport)
+		if !strings.Contains(string(metrics), series) {
+			t.Errorf("before the first failure, a node lacks %s", series)
+		}
+	}
+	p, served := probe.New(probe.Options{URL: node.at.URL, Logger: slog.Default()}), httptest.NewRecorder()
+	_ = p.Check(t.Context()) // it has no time, and fails; a result of either kind creates all series
+	p.Handler().ServeHTTP(served, httptest.NewRequest(http.MethodGet, "/metrics", nil))
+	metrics = append(metrics, served.Body.Bytes()...)
 	asked := string(rules) + strings.Join(expressions, "\n")
 	for _, name := range regexp.MustCompile(`\b(parley|process|go)_[a-z0-9_]+`).FindAllString(asked, -1) {
 		if name == "parley_peer_round_trip_seconds" { // a single node has no peer; TestPrometheus has three nodes
@@ -70,10 +82,23 @@ func TestMonitoring(t *testing.T) {
 		{"check", "rules", alertRules},
 		{"test", "rules", "../../deploy/prometheus/alerts_test.yaml", "../../deploy/prometheus/alerts_backup_test.yaml"},
 		{"test", "rules", "../../deploy/prometheus/alerts_objectives_test.yaml"},
+		{"test", "rules", "../../deploy/prometheus/alerts_availability_test.yaml"},
 		{"check", "rules", recorded},
 	} {
 		if out, err := exec.Command(promtool, args...).CombinedOutput(); err != nil {
 			t.Errorf("promtool %v: %v\n%s", args, err, out)
+		}
+	}
+}
+
+// A selector without the labels of one centre would mix in other centres, and other programs.
+func TestEachPanelShowsOneCentre(t *testing.T) {
+	selector := regexp.MustCompile(`\b(?:parley[_:]|process_|go_|ALERTS)[\w:]*(\{[^}]*\})?`)
+	for _, expression := range dashboardExpressions(t) {
+		for _, match := range selector.FindAllStringSubmatch(expression, -1) {
+			if !strings.HasPrefix(match[1], `{cluster="", namespace="", job="parley"`) {
+				t.Errorf("%s does not select by the variables cluster, namespace and job", match[0])
+			}
 		}
 	}
 }
@@ -120,7 +145,9 @@ func dashboardExpressions(t *testing.T) []string {
 		}
 	}
 	do(t, json.Unmarshal(file, &dashboard))
-	variables := strings.NewReplacer("$instance", ".*", "$__rate_interval", "1m")
+	variables := strings.NewReplacer(
+		"$cluster", "", "$namespace", "", "$job", "parley", "$instance", ".*", "$__rate_interval", "1m",
+	)
 	var out []string
 	for _, panel := range dashboard.Panels {
 		for _, target := range panel.Targets {

@@ -3,6 +3,9 @@
 # With a scrape and an evaluation every 15 s, a fault fires its alert within two minutes. A rule with irate needs the fault in
 # every scrape of a minute, so an election or a restart does not fire it. It checks up, because irate repeats the last samples
 # of a node that has stopped. The rules need Prometheus 2.42 or later.
+#
+# One Prometheus may watch several centres. The labels cluster, namespace and job tell them apart, so every aggregation
+# and every match keeps these three. A centre that lacks some of them is no exception.
 groups:
   # Two objectives, with alerts on their burn rates: 14.4 times the budget for an hour, or 6 times for six hours.
   # The short windows end an alert soon after its cause. 15 times the sum of a rate, which is recorded every 15 s,
@@ -10,25 +13,66 @@ groups:
   - name: parley-objectives
     interval: 15s
     rules:
-      - record: parley:commands:rate2m
-        expr: sum(rate({__name__=~"parley_session_commands_total|parley_rest_answers_total"}[2m]))
+      # The nodes that Prometheus knows. Discovery drops a pod without an address, so a centre is remembered for a day.
+      # It is not remembered under earlier labels of nodes that are still scraped.
+      - record: parley:targets:count
+        expr: >-
+          count by (cluster, namespace, job) (up{job="parley"})
+          or 0 * count by (cluster, namespace, job) (max_over_time(up{job="parley"}[1d]) unless on (instance) up{job="parley"})
+      # The share of the probe's checks that fail. The probe of the job NAME has the job NAME-probe.
+      - record: parley:probe_failed:ratio2m
+        expr: >-
+          label_replace(
+            sum by (cluster, namespace, job) (rate(parley_probe_checks_total{result!="ok"}[2m]))
+            / (sum by (cluster, namespace, job) (rate(parley_probe_checks_total[2m])) > 0),
+            "job", "$1", "job", "(.+)-probe")
+      # The share of the centre that is not available. Without a probe, it is the share of the shards that have no leader.
+      # If no node answers, there is no evidence of any leader.
+      - record: parley:unavailable:ratio
+        expr: >-
+          parley:probe_failed:ratio2m
+          or clamp_min(1 - sum by (cluster, namespace, job) (parley_replica_leaders)
+            / (max by (cluster, namespace, job) (parley_cluster_shards) or 128 * group by (cluster, namespace, job) (parley_replica_leaders)), 0)
+          or group by (cluster, namespace, job) (parley:targets:count)
+      # Nodes of the previous release have only the counters whose series begin with their first failure.
       - record: parley:commands_failed:rate2m
         expr: >-
-          sum(rate({
+          sum by (cluster, namespace, job) (
+            sum by (cluster, namespace, job, instance) (rate(parley_command_failures_total[2m]))
+            or sum by (cluster, namespace, job, instance) (rate({
+              __name__=~"parley_session_commands_total|parley_rest_answers_total",
+              result=~"busy|unknown|internal|disk_full|quarantined"
+            }[2m]))
+            or 0 * group by (cluster, namespace, job, instance) (up{job="parley"}))
+      - record: parley:commands_served:rate2m
+        expr: >-
+          sum by (cluster, namespace, job) (rate({
             __name__=~"parley_session_commands_total|parley_rest_answers_total",
-            result=~"busy|unknown|internal|disk_full|quarantined"
+            result!~"busy|unknown|internal|disk_full|quarantined"
           }[2m]))
-          or 0 * parley:commands:rate2m
+      - record: parley:commands:rate2m
+        expr: >-
+          parley:commands_served:rate2m + parley:commands_failed:rate2m
+          or parley:commands_served:rate2m
+          or parley:commands_failed:rate2m
       - record: parley:acks:rate2m
-        expr: sum(rate(parley_session_ack_seconds_count[2m])) + sum(rate(parley_rest_write_seconds_count[2m]))
+        expr: >-
+          sum by (cluster, namespace, job) (rate(parley_session_ack_seconds_count[2m]))
+          + sum by (cluster, namespace, job) (rate(parley_rest_write_seconds_count[2m]))
       - record: parley:acks_late:rate2m
         expr: >-
           parley:acks:rate2m
-          - sum(rate(parley_session_ack_seconds_bucket{le="0.25"}[2m]))
-          - sum(rate(parley_rest_write_seconds_bucket{le="0.25"}[2m]))
+          - sum by (cluster, namespace, job) (rate(parley_session_ack_seconds_bucket{le="0.25"}[2m]))
+          - sum by (cluster, namespace, job) (rate(parley_rest_write_seconds_bucket{le="0.25"}[2m]))
       - alert: ParleyErrorBudgetBurn
+        # Both the time in which the centre was not available and the commands that have failed use up the budget.
+        # The time is counted in seconds, so that the first minutes of a new Prometheus weigh no more than others.
         expr: >-
-          sum_over_time(parley:commands_failed:rate2m[1h]) > 14.4 * 0.001 * sum_over_time(parley:commands:rate2m[1h])
+          15 * sum_over_time(parley:unavailable:ratio[1h]) > 14.4 * 0.001 * 3600
+          and 15 * sum_over_time(parley:unavailable:ratio[5m]) > 14.4 * 0.001 * 300
+          or 15 * sum_over_time(parley:unavailable:ratio[6h]) > 6 * 0.001 * 6 * 3600
+          and 15 * sum_over_time(parley:unavailable:ratio[30m]) > 6 * 0.001 * 1800
+          or sum_over_time(parley:commands_failed:rate2m[1h]) > 14.4 * 0.001 * sum_over_time(parley:commands:rate2m[1h])
           and sum_over_time(parley:commands_failed:rate2m[5m]) > 14.4 * 0.001 * sum_over_time(parley:commands:rate2m[5m])
           and 15 * sum_over_time(parley:commands_failed:rate2m[1h]) > 20
           or sum_over_time(parley:commands_failed:rate2m[6h]) > 6 * 0.001 * sum_over_time(parley:commands:rate2m[6h])
@@ -36,7 +80,7 @@ groups:
           and 15 * sum_over_time(parley:commands_failed:rate2m[6h]) > 20
         labels: {severity: critical}
         annotations:
-          summary: Too many commands fail for the objective of 99.9 %
+          summary: The centre is less available than its objective of 99.9 %
           description: At this rate, the error budget of 30 days lasts five days or less.
           runbook_url: https://chat.example.org/help/operate/alerts#parleyerrorbudgetburn
       - alert: ParleyLatencyBudgetBurn
@@ -56,13 +100,38 @@ groups:
     interval: 15s
     rules:
       - alert: ParleyNodeDown
-        expr: up{job="parley"} == 0
+        # A node whose pod has no address has no series up. The other nodes miss it, or else all nodes are gone.
+        expr: >-
+          up{job="parley"} == 0
+          or parley:targets:count < max_over_time(parley:targets:count[1d])
+          and on (cluster, namespace, job) parley_problems{kind=~"node|redundancy"} > 0
+          or parley:targets:count == 0
+          or absent(up{job="parley"}) unless on () parley:targets:count
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ or $labels.instance \"A missing node\" }} does not answer"
           description: With three nodes the others serve all customers. Start it again before another one fails.
           runbook_url: https://chat.example.org/help/operate/alerts#parleynodedown
+      - alert: ParleyProbeFails
+        expr: parley_probe_success == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The probe {{ $labels.instance }} cannot chat through the public address"
+          description: Customers cannot connect or send messages either, unless the fault is in the probe's own network.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyprobefails
+      - alert: ParleyProbeDown
+        expr: >-
+          group by (cluster, namespace, job) (max_over_time(up{job="parley-probe"}[1d]) unless on (instance) up{job="parley-probe"}
+            or up{job="parley-probe"})
+          unless sum by (cluster, namespace, job) (rate(parley_probe_checks_total[2m]) and on (instance) up == 1) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: No probe checks the centre
+          description: Availability is judged by the leaders of the shards, which misses a fault of the load balancer.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyprobedown
       - alert: ParleyNodeDegraded
         # This is a minute in all, so it includes a fault that comes and goes.
         expr: avg_over_time(parley_node_degraded[3m]) > 0.3
@@ -73,7 +142,10 @@ groups:
           description: Its disk is full, or it is much slower than the other nodes. Do not stop another node.
           runbook_url: https://chat.example.org/help/operate/alerts#parleynodedegraded
       - alert: ParleyShardsWithoutLeader
-        expr: sum(parley_replica_leaders) < (max(parley_cluster_shards) or vector(128)) # nodes of the previous release have no such metric
+        # Nodes of the previous release do not report the number of shards.
+        expr: >-
+          sum by (cluster, namespace, job) (parley_replica_leaders)
+          < (max by (cluster, namespace, job) (parley_cluster_shards) or 128 * group by (cluster, namespace, job) (parley_replica_leaders))
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -82,7 +154,9 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyshardswithoutleader
       - alert: ParleyLeaderChurn
         # Three replicas count each change. A rolling restart causes two or three for each shard.
-        expr: sum(increase(parley_replica_term_changes_total[15m])) / (3 * max(parley_cluster_shards)) > 4
+        expr: >-
+          sum by (cluster, namespace, job) (increase(parley_replica_term_changes_total[15m]))
+          / (3 * max by (cluster, namespace, job) (parley_cluster_shards)) > 4
         labels: {severity: warning}
         annotations:
           summary: "The shards have changed their leaders {{ $value | humanize }} times each in 15 minutes"
@@ -112,9 +186,9 @@ groups:
       - alert: ParleySlowAnswers
         # The second condition is for a quiet node, which has no command in some scrapes.
         expr: >-
-          histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1 and on (instance) up == 1
-          or histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
-          and histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m] offset 6m))) > 1
+          histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1 and on (instance) up == 1
+          or histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
+          and histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_session_ack_seconds_bucket[5m] offset 6m))) > 1
         for: 1m
         keep_firing_for: 5m
         labels: {severity: warning}
@@ -124,10 +198,10 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyslowanswers
       - alert: ParleySlowRequests
         expr: >-
-          (label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1)
+          (label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1)
           and on (instance) up == 1
         for: 1m
         keep_firing_for: 5m
@@ -137,7 +211,7 @@ groups:
           description: Clients wait to connect, or for their commands.
           runbook_url: https://chat.example.org/help/operate/alerts#parleyslowrequests
       - alert: ParleyShedding
-        expr: sum by (instance) (rate(parley_admission_refused_total[2m])) > 1 or sum by (instance) (rate(parley_backlog_refused_total[2m])) > 1
+        expr: sum by (cluster, namespace, job, instance) (rate(parley_admission_refused_total[2m])) > 1 or sum by (cluster, namespace, job, instance) (rate(parley_backlog_refused_total[2m])) > 1
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -158,9 +232,9 @@ groups:
       - alert: ParleySlowDisk
         # The time of a sync includes the wait for a CPU, so this alert waits a little longer than that one.
         expr: >-
-          (histogram_quantile(0.99, sum by (instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25 and on (instance) up == 1
-          or histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
-          and histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m] offset 6m))) > 0.25)
+          (histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25 and on (instance) up == 1
+          or histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+          and histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_journal_fsync_seconds_bucket[5m] offset 6m))) > 0.25)
           unless on (instance) ALERTS{alertname="ParleyCPUSaturated", alertstate="firing"}
         for: 75s
         keep_firing_for: 5m
@@ -212,8 +286,8 @@ groups:
         # What waits moves with the leader of its shard, so the alert has no instance, and the range bridges an election.
         # A minute is enough while the status has the warning mail, as when the mail server refuses the account.
         expr: >-
-          max by (kind) (max_over_time(parley_outgoing_oldest_seconds[1m])) > 300
-          or max by (kind) (parley_outgoing_oldest_seconds) > 60 and on (kind) parley_problems{kind="mail"} > 0
+          max by (cluster, namespace, job, kind) (max_over_time(parley_outgoing_oldest_seconds[1m])) > 300
+          or max by (cluster, namespace, job, kind) (parley_outgoing_oldest_seconds) > 60 and on (cluster, namespace, job, kind) parley_problems{kind="mail"} > 0
         labels: {severity: warning}
         annotations:
           summary: "The oldest outgoing item of the kind {{ $labels.kind }} has waited for {{ $value | humanizeDuration }}"
@@ -239,17 +313,17 @@ groups:
       - alert: ParleyChannelRepliesFail
         # The short range is for a busy channel, and the long one for a quiet one.
         expr: >-
-          sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[2m]))
-          > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[2m]))
-          or sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[15m]))
-          > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
+          sum by (cluster, namespace, job, kind) (increase(parley_channel_replies_total{result!="sent"}[2m]))
+          > 2 + sum by (cluster, namespace, job, kind) (increase(parley_channel_replies_total{result="sent"}[2m]))
+          or sum by (cluster, namespace, job, kind) (increase(parley_channel_replies_total{result!="sent"}[15m]))
+          > 2 + sum by (cluster, namespace, job, kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
         labels: {severity: warning}
         annotations:
           summary: "Most attempts to send a reply in channels of the kind {{ $labels.kind }} fail"
           description: Customers do not get these replies.
           runbook_url: https://chat.example.org/help/operate/alerts#parleychannelrepliesfail
       - alert: ParleyListsBehind
-        expr: max by (instance, consumer) (parley_feed_lag_entries) > 10000
+        expr: max by (cluster, namespace, job, instance, consumer) (parley_feed_lag_entries) > 10000
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -259,9 +333,11 @@ groups:
       - alert: ParleyBackupTooOld
         # Two intervals of the schedule. Without one, two days, if a backup was ever made. The first backup may take an hour.
         expr: >-
-          time() - max(parley_backup_last_success_timestamp_seconds)
-          > 2 * (max(parley_backup_interval_seconds > 0) or 86400 * sgn(max(parley_backup_last_success_timestamp_seconds > 0)))
-          and (max(parley_backup_last_success_timestamp_seconds) > 0 or max(parley_backup_interval_seconds offset 1h) > 0)
+          time() - max by (cluster, namespace, job) (parley_backup_last_success_timestamp_seconds)
+          > 2 * (max by (cluster, namespace, job) (parley_backup_interval_seconds > 0)
+            or 86400 * sgn(max by (cluster, namespace, job) (parley_backup_last_success_timestamp_seconds > 0)))
+          and (max by (cluster, namespace, job) (parley_backup_last_success_timestamp_seconds) > 0
+            or max by (cluster, namespace, job) (parley_backup_interval_seconds offset 1h) > 0)
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -272,8 +348,8 @@ groups:
         # Only nodes with backup.continuous have the metric. One that is cut off from the others does not learn what is stored.
         # One that has just started counts from its start, so the status decides if the nodes disagree.
         expr: >-
-          min(parley_backup_restorable_age_seconds) > 60
-          or max(parley_backup_restorable_age_seconds) > 60 and on () parley_problems{kind="backup"} > 0
+          min by (cluster, namespace, job) (parley_backup_restorable_age_seconds) > 60
+          or max by (cluster, namespace, job) (parley_backup_restorable_age_seconds) > 60 and on (cluster, namespace, job) parley_problems{kind="backup"} > 0
         for: 15s
         labels: {severity: warning}
         annotations:
@@ -281,7 +357,7 @@ groups:
           description: The continuous backup is not written, or waits for a full backup.
           runbook_url: https://chat.example.org/help/operate/alerts#parleycontinuousbackupbehind
       - alert: ParleyForeignBackups
-        expr: max(parley_backup_foreign) > 0
+        expr: max by (cluster, namespace, job) (parley_backup_foreign) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -291,8 +367,8 @@ groups:
       - alert: ParleyAttachmentStoreFails
         # A node checks its store twice a minute, so a failure shows without uploads too. The last line is for occasional failures.
         expr: >-
-          sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0 and on () parley_problems{kind="attachments"} > 0
-          or count_over_time((sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0)[10m:1m]) >= 10
+          sum by (cluster, namespace, job, instance) (increase(parley_attachment_store_failures_total[5m])) > 0 and on (cluster, namespace, job) parley_problems{kind="attachments"} > 0
+          or count_over_time((sum by (cluster, namespace, job, instance) (increase(parley_attachment_store_failures_total[5m])) > 0)[10m:1m]) >= 10
         for: 30s
         labels: {severity: warning}
         annotations:
@@ -309,13 +385,14 @@ groups:
       - alert: ParleyNeedsAttention
         # The problems of parley cluster status, except planned work and the kinds that have an alert above.
         expr: >-
-          max by (kind) (parley_problems{
+          max by (cluster, namespace, job, kind) (parley_problems{
             kind!~"upgrade|keys|node|redundancy|leaders|elections|space|latency|shedding|cpu|sync|memory|replica-lag|comparison",
             kind!~"quarantine|effects|outgoing|webhooks|mail|channels|index-lag|backup|backups|attachments|certificate",
             kind!~"failures|late-acks"
           }) > 0
-          or max by (kind) (parley_problems{kind=~"node|redundancy"}) > 0
-          unless on () (up{job="parley"} == 0 or parley_node_degraded == 1 or ALERTS{alertname="ParleyReplicaBehind"})
+          or max by (cluster, namespace, job, kind) (parley_problems{kind=~"node|redundancy"}) > 0
+          unless on (cluster, namespace, job) (
+            up{job="parley"} == 0 or parley_node_degraded == 1 or ALERTS{alertname=~"ParleyNodeDown|ParleyReplicaBehind"})
         for: 45s
         labels: {severity: warning}
         annotations:

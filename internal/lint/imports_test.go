@@ -64,7 +64,7 @@ var owners = map[string][]string{
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
 	"github.com/goccy/go-yaml":              {"node/config", "cmd/parley/internal/centrefile", "cmd/parley/internal/articlefolder", "bench/loadgen"},
-	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node", "service/admission", "bench/loadgen"},
+	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node", "service/admission", "bench/loadgen", "bench/probe"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/santhosh-tekuri/jsonschema": {"gateway/rest/openapitest", "service/toolschema"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},

@@ -17,7 +17,7 @@ var folders = []struct {
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels", "tools"}},
 	{"operate", "Operate", []string{
 		"operations", "cluster", "upgrading", "keys", "sizing", "load-testing", "overload", "hot-spots", "tracing", "kubernetes", "network",
-		"backup", "attachments", "alerts", "losses", "repair", "troubleshooting",
+		"backup", "attachments", "alerts", "probe", "losses", "repair", "troubleshooting",
 	}},
 	{"reference", "Reference", []string{
 		"settings", "rule-fields", "reports", "csv", "mail", "simulate", "export-format", "import-fields",

@@ -110,6 +110,11 @@ metrics:
     interval: 15s
     labels: {}
 
+# The availability probe, as in docs/operate/probe.md.
+probe:
+  existingSecret: "" # secret with PARLEY_PROBE_INBOX; empty: no probe runs
+  url: "" # empty: the public address
+
 podDisruptionBudget:
   enabled: true
 

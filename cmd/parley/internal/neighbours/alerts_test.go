@@ -89,6 +89,7 @@ type incident struct {
 	fault       fault
 	awaitOthers func() // until all centres are set up
 	prometheus  prometheus
+	probes      []string // the addresses of their metrics
 }
 
 // cause watches the healthy centre, calls begin, and expects the status and the alerts from its return on.
@@ -115,7 +116,7 @@ func (i *incident) watch() {
 	for _, m := range i.members {
 		nodes = append(nodes, m.node)
 	}
-	i.prometheus = startPrometheus(i.t, nodes, scrapeInterval)
+	i.prometheus = startPrometheus(i.t, nodes, i.probes, scrapeInterval)
 }
 
 func (i *incident) expect(since time.Time) {

@@ -59,7 +59,9 @@ var faults = []fault{
 	{name: "commands fail", run: failStarts, status: "too many commands fail", alerts: "ErrorBudgetBurn"},
 	{name: "parked effect", run: parkEffect, status: "were given up", alerts: "EffectsParked"},
 
-	// Other systems.
+	// Other systems. The status cannot know of the first two faults.
+	{name: "the load balancer", run: closePublicAddress, alerts: "ProbeFails"},
+	{name: "the probe", run: loseProbe, alerts: "ProbeDown"},
 	{name: "mail server answers 421", run: refuseMail, status: "cannot send since.*421", alerts: "OutgoingLate"},
 	{name: "mailbox fails", run: breakMailbox, status: `\(mail on a\)`, alerts: "MailboxesFail"},
 	{name: "webhook is late", run: delayWebhook, status: "to be sent: webhook", alerts: "OutgoingLate"},

@@ -24,7 +24,7 @@ import (
 // finds its series, and no alert fires. TestFaultsAreNamed tests the alerts of unhealthy nodes.
 func TestPrometheus(t *testing.T) {
 	testlevel.Proof(t)
-	config := fmt.Sprintf("backup: {to: %q, continuous: true}", t.TempDir())
+	config := fmt.Sprintf("backup: {to: %q, continuous: true, keep: 30}", t.TempDir())
 	first := startNode(t, config, "--name=a", "--join=")
 	hello := protocol.Hello{Role: "agent", Token: first.administrator(t)}
 	_, err := fixture.Prepare(t.Context(), first.URL, hello.Token, 0, 1) // creates a queue
@@ -37,7 +37,7 @@ func TestPrometheus(t *testing.T) {
 		keys := filepath.Join(first.Data, "keys")
 		nodes = append(nodes, startNode(t, config, "--name", name, "--join", first.Gossip, "--keys", keys))
 	}
-	p := startPrometheus(t, nodes, 2*time.Second)
+	p := startPrometheus(t, nodes, []string{startProbe(t, first.URL, hello.Token)}, 2*time.Second)
 	p.awaitScrapes(t, len(nodes), 3) // enough for a rate
 
 	var queries []string
@@ -70,8 +70,20 @@ type prometheus struct {
 	api
 }
 
-// startPrometheus scrapes the nodes with the job of docs/operate/operations.md.
-func startPrometheus(t *testing.T, nodes []node, interval time.Duration) prometheus {
+// startProbe runs parley probe against a public address, and returns the address of its metrics.
+func startProbe(t *testing.T, publicURL, token string) string {
+	t.Helper()
+	path, err := program()
+	must(t, err)
+	address := "127.0.0.1:" + testport.Reserve(t)
+	probe := exec.Command(path, "probe", "--url", publicURL, "--listen", address, "--interval=5s")
+	probe.Env = []string{"PARLEY_TOKEN=" + token}
+	startServer(t, probe)
+	return address
+}
+
+// startPrometheus scrapes nodes and probes with the jobs of docs/operate/operations.md and docs/operate/probe.md.
+func startPrometheus(t *testing.T, nodes []node, probes []string, interval time.Duration) prometheus {
 	t.Helper()
 	var targets []string
 	for _, n := range nodes {
@@ -82,8 +94,10 @@ func startPrometheus(t *testing.T, nodes []node, interval time.Duration) prometh
 	config := tempFile(t, "prometheus.yaml", fmt.Sprintf(`
 global: {scrape_interval: %v}
 rule_files: [%q]
-scrape_configs: [{job_name: parley, static_configs: [{targets: [%s]}]}]
-`, interval, rules, strings.Join(targets, ", ")))
+scrape_configs:
+  - {job_name: parley, static_configs: [{targets: [%s]}]}
+  - {job_name: parley-probe, static_configs: [{targets: [%s]}]}
+`, interval, rules, strings.Join(targets, ", "), strings.Join(probes, ", ")))
 	address := "127.0.0.1:" + testport.Reserve(t)
 	s := startServer(t, exec.Command(testlevel.Program(t, "prometheus"),
 		"--config.file", config, "--storage.tsdb.path", t.TempDir(), "--web.listen-address", address, "--log.level=warn"))
@@ -157,7 +171,8 @@ func (p prometheus) checkSeries(t *testing.T, query string) error {
 	t.Helper()
 	_, err := p.query(query)
 	must(t, err)
-	if strings.Contains(query, "ALERTS") { // these series exist only during an alert
+	// The series ALERTS exist only during an alert, and ParleyProbeDown looks for series that are missing.
+	if strings.Contains(query, "ALERTS") || strings.Contains(query, `up{job="parley-probe"}`) {
 		return nil
 	}
 	series, err := p.query(comparison.ReplaceAllString(query, " $1 bool "))
@@ -176,7 +191,9 @@ func dashboardQueries(t *testing.T) []string {
 		}
 	}
 	must(t, json.Unmarshal(readFile(t, repository, "deploy/grafana/parley.json"), &dashboard))
-	variables := strings.NewReplacer("$instance", ".*", "$__rate_interval", "1m")
+	variables := strings.NewReplacer(
+		"$cluster", "", "$namespace", "", "$job", "parley", "$instance", ".*", "$__rate_interval", "1m",
+	)
 	var queries []string
 	for _, panel := range dashboard.Panels {
 		for _, target := range panel.Targets {
