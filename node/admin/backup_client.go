@@ -228,7 +228,7 @@ func (c Client) Erasures(ctx context.Context) ([]*era.Erasure, error) {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		if resp.StatusCode == http.StatusUnauthorized {
+		if resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden {
 			text, _ := io.ReadAll(resp.Body)
 			return nil, errors.New(string(text))
 		}

@@ -26,7 +26,7 @@ type Config struct {
 	PublicURL    string      `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`
 	OpsBind      string      `yaml:"ops_bind" doc:"Address of the operations port: metrics, health, profiles and the commands of operators. Keep it on loopback or behind a firewall."`
 	OpsPort      int         `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
-	OpsToken     string      `yaml:"ops_token" secret:"" doc:"Token that the operations port requires for everything except metrics and health, at least 16 characters. The commands of parley send it. Empty: none is required."`
+	OpsToken     string      `yaml:"ops_token" secret:"" doc:"Token that the operations port requires for everything except metrics and health, at least 16 characters. The commands of parley send it. Empty: other hosts get only metrics and health."`
 	PushServices string      `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
 	Proxies      string      `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
 	Shards       int         `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`

@@ -57,7 +57,7 @@ func Examine(ctx context.Context, c config.Config, now func() time.Time) []Findi
 	running := err == nil
 	findings = append(findings,
 		examinePort(running, "port", "--port", c.Bind, c.Port, "tcp"),
-		examineOps(running, c),
+		examinePort(running, "ops-port", "--ops-port", c.OpsBind, c.OpsPort, "tcp"),
 		examinePort(running, "gossip", "--gossip-port", c.Peers.Bind, c.Peers.GossipPort, "tcp", "udp"),
 		examinePort(running, "links", "--link-port", c.Peers.Bind, c.Peers.LinkPort, "tcp"),
 		examinePublic(ctx, c),
@@ -151,16 +151,6 @@ func examinePort(running bool, name, flag, host string, port int, networks ...st
 		return Finding{Name: name, Status: OK, Detail: "any free port on " + host}
 	}
 	return Finding{Name: name, Status: OK, Detail: net.JoinHostPort(host, strconv.Itoa(port)) + " is free"}
-}
-
-// examineOps checks the operations port, and warns if other machines can use it without a token.
-func examineOps(running bool, c config.Config) Finding {
-	f := examinePort(running, "ops-port", "--ops-port", c.OpsBind, c.OpsPort, "tcp")
-	bind, _ := netip.ParseAddr(c.OpsBind)
-	if f.Status == OK && c.OpsToken == "" && !bind.IsLoopback() && c.OpsBind != "localhost" {
-		f.Status, f.Hint = Warn, "whoever reaches this port can drain nodes and read conversations: set ops_token"
-	}
-	return f
 }
 
 // reachWithin is how long a node has to answer.

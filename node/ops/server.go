@@ -23,7 +23,7 @@ type Server struct {
 	Checks  *Checks
 	Log     *slog.Logger
 	Version string                      // shown on the first page
-	Token   string                      // required for all pages except metrics and health; empty: none
+	Token   string                      // required for all pages except metrics and health; empty: only this host gets them
 	More    map[string]http.HandlerFunc // further pages by their pattern
 	Early   map[string]http.HandlerFunc // like More, for pages that do not wait for Started
 	// Started is closed when Metrics and More are set; nil: they are.
@@ -69,7 +69,7 @@ func (s *Server) Handler() http.Handler {
 	if s.Token != "" {
 		return requireToken(s.Token, pages)
 	}
-	return pages
+	return requireSameHost(pages)
 }
 
 // pagesWithin is how long a request waits for a node that starts. Prometheus and the commands of parley wait 10 s.

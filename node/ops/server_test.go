@@ -23,12 +23,19 @@ func newServer() *ops.Server {
 	return &ops.Server{Metrics: ops.NewRegistry("1.2.3"), Checks: &ops.Checks{}, Log: slog.New(slog.DiscardHandler), Version: "1.2.3"}
 }
 
+// localRequest returns a request from the node's own host.
+func localRequest(target string) *http.Request {
+	r := httptest.NewRequest("GET", target, nil)
+	r.RemoteAddr = "127.0.0.1:4000"
+	return r
+}
+
 func TestPages(t *testing.T) {
 	s := newServer()
 	s.Checks.Add("disk", func(context.Context) error { return nil })
 	h := s.Handler()
 	get := func(target, accept string) (int, string) {
-		r := httptest.NewRequest("GET", target, nil)
+		r := localRequest(target)
 		r.Header.Set("Accept", accept)
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
@@ -113,7 +120,7 @@ func TestANodeThatStartsSaysWhatItWaitsFor(t *testing.T) {
 		expect := func(target string, status int, text string) {
 			t.Helper()
 			w := httptest.NewRecorder()
-			if h.ServeHTTP(w, httptest.NewRequest("GET", target, nil)); w.Code != status || !strings.Contains(w.Body.String(), text) {
+			if h.ServeHTTP(w, localRequest(target)); w.Code != status || !strings.Contains(w.Body.String(), text) {
 				t.Errorf("%s: %d %s", target, w.Code, w.Body)
 			}
 		}

@@ -3,7 +3,9 @@ package ops
 import (
 	"crypto/sha256"
 	"crypto/subtle"
+	"net"
 	"net/http"
+	"net/netip"
 	"strings"
 )
 
@@ -14,8 +16,8 @@ func requireToken(token string, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		scheme, given, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 		got := sha256.Sum256([]byte(given))
-		switch path := r.URL.Path; {
-		case path == "/metrics", path == "/livez", path == "/readyz":
+		switch {
+		case isMonitoring(r):
 		case !strings.EqualFold(scheme, "Bearer") || subtle.ConstantTimeCompare(got[:], want[:]) != 1:
 			w.Header().Set("WWW-Authenticate", `Bearer realm="parley operations"`)
 			http.Error(w, "this page needs the node's ops_token, in the header Authorization: Bearer TOKEN", http.StatusUnauthorized)
@@ -23,4 +25,33 @@ func requireToken(token string, next http.Handler) http.Handler {
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+// requireSameHost passes on the requests of other hosts only if they are for monitoring.
+func requireSameHost(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !isMonitoring(r) && !fromSameHost(r) {
+			http.Error(w, "this node has no ops_token, so other hosts get only /metrics, /livez and /readyz: "+
+				"run the command on the node's host, or give all nodes an ops_token", http.StatusForbidden)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+func isMonitoring(r *http.Request) bool {
+	path := r.URL.Path
+	return path == "/metrics" || path == "/livez" || path == "/readyz"
+}
+
+// fromSameHost reports whether a request comes from loopback, or from the address to which it was sent. A host uses
+// that source when it connects to one of its own addresses.
+func fromSameHost(r *http.Request) bool {
+	remote, err := netip.ParseAddrPort(r.RemoteAddr)
+	if err != nil {
+		return false
+	}
+	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
+	from := remote.Addr().Unmap()
+	return from.IsLoopback() || local != nil && from == local.AddrPort().Addr().Unmap()
 }

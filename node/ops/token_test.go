@@ -1,8 +1,11 @@
 package ops_test
 
 import (
+	"context"
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"testing"
 )
 
@@ -29,6 +32,39 @@ func TestTokenGuardsAllButMonitoring(t *testing.T) {
 		r.Header.Set("Authorization", tt.authorization)
 		if h.ServeHTTP(w, r); w.Code != tt.want {
 			t.Errorf("%s with %q: %d, want %d", tt.path, tt.authorization, w.Code, tt.want)
+		}
+	}
+}
+
+func TestWithoutATokenOtherHostsGetOnlyMonitoring(t *testing.T) {
+	s := newServer()
+	s.More = map[string]http.HandlerFunc{"GET /cluster": func(http.ResponseWriter, *http.Request) {}}
+	h := s.Handler()
+	for _, tt := range []struct {
+		from, to, path string
+		want           int
+	}{
+		{"10.0.0.2:1", "10.0.0.1:9090", "/metrics", 200},
+		{"10.0.0.2:1", "10.0.0.1:9090", "/livez", 200},
+		{"10.0.0.2:1", "10.0.0.1:9090", "/readyz?verbose", 200},
+		{"10.0.0.2:1", "10.0.0.1:9090", "/cluster", 403},
+		{"10.0.0.2:1", "10.0.0.1:9090", "/metrics/../cluster", 403},
+		{"10.0.0.2:1", "10.0.0.1:9090", "/debug/pprof/heap", 403},
+		{"[fd00::2]:1", "[fd00::1]:9090", "/cluster", 403},
+		{"10.0.0.1:1", "10.0.0.1:9090", "/cluster", 200},
+		{"10.0.0.1:1", "[::ffff:10.0.0.1]:9090", "/cluster", 200},
+		{"[fd00::1]:1", "[fd00::1]:9090", "/cluster", 200},
+		{"127.0.0.1:1", "127.0.3.1:9090", "/cluster", 200},
+		{"[::1]:1", "[::1]:9090", "/cluster", 200},
+	} {
+		local := net.TCPAddrFromAddrPort(netip.MustParseAddrPort(tt.to))
+		ctx := context.WithValue(t.Context(), http.LocalAddrContextKey, local)
+		r, w := httptest.NewRequestWithContext(ctx, "GET", tt.path, nil), httptest.NewRecorder() // uses no socket
+		r.RemoteAddr = tt.from
+		r.Header.Set("X-Forwarded-For", "127.0.0.1")
+		r.Header.Set("Authorization", "Bearer ")
+		if h.ServeHTTP(w, r); w.Code != tt.want {
+			t.Errorf("%s from %s to %s: %d, want %d", tt.path, tt.from, tt.to, w.Code, tt.want)
 		}
 	}
 }

@@ -29,9 +29,15 @@ var (
 // parley is the path of the tested program, which is built on first use.
 var program string
 
+// opsToken is needed because a node in a network namespace sees the test as another host.
+const opsToken = "the-token-of-the-tests"
+
 func TestMain(m *testing.M) {
 	flag.Parse()
 	program = *parleyFlag
+	if err := os.Setenv("PARLEY_OPS_TOKEN", opsToken); err != nil { // for the nodes and the commands
+		panic(err)
+	}
 	code := m.Run()
 	if built != "" {
 		_ = os.RemoveAll(built)

@@ -169,6 +169,7 @@ func (c *nodes) ask(of *node, method, path string, body, into any) error {
 		return err
 	}
 	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("Authorization", "Bearer "+opsToken)
 	resp, err := operator.Do(req)
 	if err != nil {
 		return err
