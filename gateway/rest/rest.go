@@ -54,7 +54,6 @@ type API struct {
 	commands  limit.Buckets[id.ID] // by caller
 	frequent  limit.Buckets[id.ID] // by caller: chunks of streams, and the commands of a channel, which speaks for many customers
 	bots      limit.Buckets[id.ID] // by bot: the commands of all its conversations, apart from chunks, which could otherwise crowd out its answers
-	messages  limit.Buckets[id.ID] // by customer
 	answers   *prometheus.CounterVec
 	failures  failures.Counter
 	writes    prometheus.Histogram
@@ -75,7 +74,6 @@ func New(o Options) *API {
 	a.commands.Rate, a.commands.Burst = float64(o.Limits.Commands), 2*o.Limits.Commands
 	a.frequent.Rate, a.frequent.Burst = 10*a.commands.Rate, 10*a.commands.Burst
 	a.bots.Rate, a.bots.Burst = a.frequent.Rate, a.frequent.Burst
-	a.messages.Rate, a.messages.Burst = o.Limits.Messages, o.Limits.Burst
 	a.answers = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_rest_answers_total", Help: "Answers over REST by operation and how they ended: ok or the code of the error."}, []string{"operation", "result"})
 	a.failures = failures.NewCounter(o.Registerer, "rest")
