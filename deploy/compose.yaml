@@ -15,7 +15,7 @@ services:
       PARLEY_JOIN: "" # there is no cluster to join: with an empty volume, the node waits for parley init
       PARLEY_PUBLIC_URL: https://${DOMAIN:?the name of this server, such as chat.example.org}
       PARLEY_PROXIES: 172.30.30.0/24
-    volumes: [centre:/data]
+    volumes: [centre:/data, backups:/data-backups]
     ulimits: {nofile: 65536}
   caddy:
     image: caddy:2
@@ -25,6 +25,7 @@ services:
     volumes: [certificates:/data]
 volumes:
   centre:
+  backups: # seven daily ones, until PARLEY_BACKUP_TO names a place at another site
   certificates:
 networks:
   default:
