@@ -105,7 +105,7 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 	registry := ops.NewRegistry(o.Version)
 	n.admission = admission.New(admission.Options{Now: o.Now, Logger: n.log, Registerer: registry})
 	n.starting("it opens its data folder and looks for the other nodes")
-	n.serveClients()
+	n.serveClients(n.budgetFiles(registry))
 	n.serveOps()
 	if err = n.start(ctx, registry, m); err == nil {
 		return n, nil
@@ -189,7 +189,7 @@ func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) 
 }
 
 // serveClients answers the probes on the port for clients. All other requests wait until the node has started.
-func (n *Node) serveClients() {
+func (n *Node) serveClients(files listen.FileLimit) {
 	n.probes = ops.NewProbes(&n.checks, n.opts.Now)
 	n.server = &http.Server{
 		Handler:           n.probes,
@@ -199,7 +199,7 @@ func (n *Node) serveClients() {
 	// The gateway does not exist yet, but only work that it has refused makes the node overloaded.
 	shed := func(request []byte) ([]byte, func(net.Conn)) { return n.app.Gateway.Shed(request) }
 	go func() {
-		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission, shed)); !errors.Is(err, http.ErrServerClosed) {
+		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission, shed, files)); !errors.Is(err, http.ErrServerClosed) {
 			n.log.Error("the server for clients has stopped", "err", err)
 		}
 	}()

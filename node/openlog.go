@@ -26,6 +26,7 @@ func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 		Dir: n.conf.Data, FS: n.opts.FS, Rand: n.opts.Rand, Now: n.opts.Now, Logger: n.log, Registerer: registry, Newest: n.opts.NewestVersion,
 		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Shards: uint16(n.conf.Shards), Fatal: n.fatal, RetainBytes: n.retainBytes(),
 		MemTableBytes: n.opts.memoryShare(24, journal.DefaultMemTable), CacheBytes: n.opts.memoryShare(24, journal.DefaultCache),
+		OpenFiles: n.opts.databaseFiles(),
 	}, n.opts.Journal)
 	if m == nil {
 		store, err := journal.OpenStore(o)

@@ -49,6 +49,8 @@ type Options struct {
 	Types         []entity.Type // nil: entities.Types
 
 	Memory int64 // bytes that the process may use, from which the sizes of its caches are derived; 0: no limit
+	// OpenFiles is how many files the process may have open; 0: no limit.
+	OpenFiles int
 
 	Now    func() time.Time
 	Rand   io.Reader // safe for use from several goroutines

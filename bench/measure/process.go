@@ -106,22 +106,24 @@ func LoadAverage() float64 {
 	return load
 }
 
-// spareHandles is what a node needs beside its connections, mostly for the files of its databases.
+// spareHandles is the least that a process needs beside its connections.
 const spareHandles = 500
 
-// MaxConnections returns how many connections a process may open, but at most a million.
+// MaxConnections returns how many connections a node accepts with the limit of this process, but at most a million.
 func MaxConnections() int {
 	const most = 1_000_000
-	if limit, err := probe.OpenFiles(); err == nil && limit < most+spareHandles {
-		return int(limit) - spareHandles
+	limit, err := probe.OpenFiles()
+	if err != nil || limit >= most+probe.NodeFiles {
+		return most
 	}
-	return most
+	return int(limit) - max(spareHandles, probe.KeptFiles(int(limit)))
 }
 
 // EnoughHandles returns an error if a process may not open so many connections.
 func EnoughHandles(connections int) error {
 	limit, err := probe.OpenFiles()
-	if need := uint64(connections + spareHandles); err == nil && limit < need {
+	need := uint64(connections + max(spareHandles, min(connections, probe.NodeFiles)))
+	if err == nil && limit < need {
 		return fmt.Errorf("this run needs %d open files in one process, and the limit is %d. Raise it (ulimit -n %d), or use fewer connections", need, limit, need)
 	}
 	return nil

@@ -56,6 +56,7 @@ type Options struct {
 
 	MemTableBytes int // size of Pebble's memtable; 0: DefaultMemTable
 	CacheBytes    int // size of Pebble's block cache; 0: DefaultCache
+	OpenFiles     int // files that Pebble keeps open; 0: OpenFiles
 
 	RetainBytes int64 // applied entries stay in memory for ReadRun until they are released, up to this size; 0: none stay
 

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -153,7 +154,7 @@ func (s *Store) raisePebbleFormat(version int) error {
 	return nil
 }
 
-// OpenFiles is the maximum number of files that the database keeps open, not counting a few for its logs.
+// OpenFiles is the default for the number of files that the database keeps open, not counting a few for its logs.
 const OpenFiles = 1000
 
 // pebbleOptions returns the options of the database. It has one large memtable and no minimum interval between syncs. In
@@ -163,7 +164,7 @@ func (s *Store) pebbleOptions() *pebble.Options {
 		FS:                          s.fs,
 		Logger:                      pebbleLog{s.opts.Logger, s.fatal},
 		FormatMajorVersion:          pebbleFormats[0].format,
-		MaxOpenFiles:                OpenFiles,
+		MaxOpenFiles:                cmp.Or(s.opts.OpenFiles, OpenFiles),
 		MemTableSize:                uint64(s.opts.MemTableBytes),
 		MemTableStopWritesThreshold: 4,
 		L0CompactionThreshold:       8,

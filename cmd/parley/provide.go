@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"math"
 	"os"
 	"os/exec"
 	"runtime/debug"
@@ -17,6 +18,7 @@ import (
 	"parley/node"
 	"parley/node/config"
 	"parley/node/ops"
+	"parley/node/ops/probe"
 	"parley/node/otlp"
 )
 
@@ -136,9 +138,11 @@ func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 		network.Proxy.Logger = log
 	}
 	slog.SetDefault(log)
+	openFiles, _ := probe.OpenFiles() // 0 if the system has no such limit
 	return node.Options{
 		Config: conf, Network: network, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Memory: debug.SetMemoryLimit(-1),
 		Now: wallClock, Rand: rand.Reader, Logger: log, Exit: func() { os.Exit(1) },
+		OpenFiles:   int(min(openFiles, math.MaxInt32)),
 		ExitRemoved: func() { os.Exit(exitRemoved) },
 	}, nil
 }

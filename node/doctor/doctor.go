@@ -16,7 +16,6 @@ import (
 	"syscall"
 	"time"
 
-	"parley/cluster/journal"
 	"parley/engine/id"
 	"parley/node/config"
 	"parley/node/datadir"
@@ -234,10 +233,6 @@ func examineClock(dir string, now time.Time) Finding {
 	return f
 }
 
-// nodeFiles is the number of files that a node opens beside its clients' connections: the database, links, attachments,
-// snapshots and logs.
-const nodeFiles = journal.OpenFiles + 500
-
 // examineFiles compares the limit of open files with what connections and node may need.
 func examineFiles(connections int) Finding {
 	n, err := probe.OpenFiles()
@@ -245,7 +240,7 @@ func examineFiles(connections int) Finding {
 		return Finding{Name: "files", Status: Warn, Detail: err.Error()}
 	}
 	f := Finding{Name: "files", Status: OK, Detail: fmt.Sprintf("%d may be open; limits.connections is %d", n, connections)}
-	if need := connections + nodeFiles; n < uint64(need) {
+	if need := connections + probe.NodeFiles; n < uint64(need) {
 		f.Status, f.Hint = Warn, fmt.Sprintf("raise the limit of open files to %d (ulimit -n, LimitNOFILE=), or lower limits.connections", need)
 	}
 	return f

@@ -30,18 +30,20 @@ type Shed func(request []byte) (answer []byte, next func(net.Conn))
 // cheaper than serving, so net/http would start thousands of goroutines, and each step of a message would wait behind them.
 //
 // In an overload on Linux, shed sees each new connection first. That takes less than half of the CPU time of a handler.
-func Paced(l net.Listener, load Load, shed Shed) net.Listener {
+func Paced(l net.Listener, load Load, shed Shed, files FileLimit) net.Listener {
 	tcp, ok := l.(*net.TCPListener)
 	if !ok {
 		return l
 	}
-	return &paced{TCPListener: tcp, load: load, shed: shed, budget: servingCost * acceptsInARow * runtime.GOMAXPROCS(0)}
+	budget := servingCost * acceptsInARow * runtime.GOMAXPROCS(0)
+	return &paced{TCPListener: tcp, load: load, shed: shed, files: files, budget: budget}
 }
 
 type paced struct {
 	*net.TCPListener
 	load          Load
 	shed          Shed
+	files         FileLimit
 	accepted      int
 	spent, budget int // between two pauses, in shed connections
 	shedding      bool
@@ -54,6 +56,10 @@ func (l *paced) Accept() (net.Conn, error) {
 		conn, err := l.next()
 		if err != nil {
 			return nil, err
+		}
+		if l.files.refuses(conn) {
+			l.spent++
+			continue
 		}
 		if l.shedding != l.load.Overloaded() {
 			l.shedding = !l.shedding

@@ -36,7 +36,7 @@ func TestPacedReportsTheWaitInTheBacklog(t *testing.T) {
 		t.Fatal("a connection was answered before it was accepted")
 	}
 	var reported waits
-	paced := listen.Paced(l, &reported, nil)
+	paced := listen.Paced(l, &reported, nil, listen.FileLimit{})
 	for range connections {
 		conn, err := paced.Accept()
 		must(err)
@@ -73,7 +73,7 @@ func TestPacedShedsAndPassesOthersOn(t *testing.T) {
 			}
 		}
 		return nil, nil
-	})
+	}, listen.FileLimit{})
 	go func() {
 		for conn, err := paced.Accept(); err == nil; conn, err = paced.Accept() {
 			echo(conn)
