@@ -105,6 +105,7 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 	registry := ops.NewRegistry(o.Version)
 	n.admission = admission.New(admission.Options{Now: o.Now, Logger: n.log, Registerer: registry})
 	n.starting("it opens its data folder and looks for the other nodes")
+	n.watchLog(registry)
 	n.serveClients(n.budgetFiles(registry))
 	n.serveOps()
 	if err = n.start(ctx, registry, m); err == nil {

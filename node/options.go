@@ -17,6 +17,7 @@ import (
 	"parley/internal/outgoing"
 	"parley/node/app"
 	"parley/node/config"
+	"parley/node/ops"
 	"parley/service/tracing"
 )
 
@@ -57,6 +58,8 @@ type Options struct {
 	FS     vfs.FS    // for log and indexes of a node that is not clustered; nil: the machine's file system
 	Logger *slog.Logger
 	Traces tracing.Exporter // nil: traces are off
+	// LogQueue is the writer of Logger, if that is a queue. The node reports the lines that it drops.
+	LogQueue *ops.LogQueue
 
 	// Exit ends the process when the node's log has failed, or its cluster refuses it. The reason was logged before. Exit must not return, and outside
 	// of tests it must not panic, because the supervisor of an actor could recover. nil: panics.

@@ -43,7 +43,7 @@ type serveOutput struct {
 	Paused   bool        `json:"paused,omitempty"`    // the centre was restored, and is not resumed yet
 }
 
-func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context) error {
+func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context) (err error) {
 	loaded, err := loadConfig(c.Config, c.Flags)
 	if err != nil {
 		return err
@@ -62,10 +62,11 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 	if conf.Peers.Bind, err = listen.Resolve(ctx, "peers.bind", conf.Peers.Bind); err != nil {
 		return err
 	}
-	o, err := nodeOptions(conf, s.Err)
+	o, err := serverOptions(conf, s.Err)
 	if err != nil {
 		return err
 	}
+	defer func() { err = endLog(o.LogQueue, err) }()
 	stopIgnoring := ignoreHangUp(o.Logger)
 	defer stopIgnoring()
 	if o.Config.Peers.Advertise, err = resolveAdvertised(ctx, conf.Peers.Advertise, o.Logger); err != nil {

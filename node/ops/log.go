@@ -46,6 +46,9 @@ func asText(_ []string, a slog.Attr) slog.Attr {
 
 // IsTerminal reports whether w is a character device. This includes /dev/null, where it makes no difference.
 func IsTerminal(w io.Writer) bool {
+	if queue, ok := w.(*LogQueue); ok {
+		w = queue.out
+	}
 	f, ok := w.(*os.File)
 	if !ok {
 		return false
