@@ -99,7 +99,7 @@ func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 			if err := publish(t.Context(), options{parts: "all"}, node.run); (err != nil) != tc.fails {
 				t.Fatalf("error %v", err)
 			}
-			if want := []int{500, 1000, 2000, 3000}; !slices.Equal(node.tried, want) {
+			if want := []int{500, 1000, 2000, 3000, 2000, 2000}; !slices.Equal(node.tried, want) {
 				t.Errorf("tried %v, want %v", node.tried, want)
 			}
 			// 250 messages a second for eight hours are 7.2 million, and a conversation has 18.
@@ -107,13 +107,27 @@ func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 				"400,000 conversations in eight", tc.readme+" |\n| Routing", "5 ms at the median, 50 ms for 99 %",
 				"within 64 ms", "1 node: 1.0, 6 nodes: 1.8 times the capacity, derived",
 				"0.66 times with three nodes each. |\n"+endMark+"bottom\n")
-			contains(t, pageFile, "| 2,000 | 5,000 | 250 | 20 ms |", tc.page)
+			contains(t, pageFile, "| 2,000 | 5,000 | 250 | 20 ms to 20 ms in 3 runs |", tc.page)
 			sizing := contains(t, sizingFile, "| 2,000 | 5,000 | **2 cores and 2 GB** | 0.5 cores, 800 MB |", "0.15 cores, 300 MB")
 			if bytes.Contains(sizing, []byte("\n| 3,000 |")) || bytes.Contains(sizing, []byte("\n| 5,000 |")) {
 				t.Errorf("advice from a run that has not passed:\n%s", sizing)
 			}
 		})
 	}
+}
+
+func TestAStepThatPassesOnlySometimesIsNoCapacity(t *testing.T) {
+	inEmptyRepository(t)
+	delays := []float64{54, 90, 120}
+	node := &simulation{most: 1000, beyond: func(s *scenario.CentreSize) error {
+		s.Ack.P99, delays = delays[0], delays[1:]
+		return nil
+	}}
+	if err := publish(t.Context(), options{parts: "capacity", agents: "1000,2000"}, node.run); err != nil {
+		t.Fatal(err)
+	}
+	contains(t, readmeFile, "**1,000 agents", "With 2,000 agents it was overloaded.")
+	contains(t, pageFile, "| 54 ms to 120 ms in 3 runs |")
 }
 
 func TestFiguresKeepTheirCommitAndMachine(t *testing.T) {

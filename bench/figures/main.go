@@ -88,7 +88,7 @@ func publish(ctx context.Context, o options, run runFunc) error {
 	}
 	var faults []error
 	if o.parts == "all" || o.parts == "capacity" {
-		s := search{o.origin, raise(ctx, agents, run)}
+		s := search{o.origin, confirm(ctx, raise(ctx, agents, run), run)}
 		if len(s.Steps) > 0 {
 			r.Search = s
 		}

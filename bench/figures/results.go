@@ -54,6 +54,8 @@ type load struct {
 	PeakRSS       float64 `json:"peak_rss_bytes,omitempty"`
 	ResumeSeconds float64 `json:"resume_seconds,omitempty"`
 	Error         string  `json:"error,omitempty"` // why the run has no figures
+
+	AckP99OfRuns []float64 `json:"ack_p99_of_runs_ms,omitempty"` // of a repeated step, whose other figures are its worst run's
 }
 
 func loadOf(s scenario.CentreSize, nodes int) load {

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,6 +24,9 @@ const (
 	busyHours = 8
 
 	agentsPerQueue = 25
+
+	// runsOfLargest is how often the step that is published as the capacity must pass.
+	runsOfLargest = 3
 )
 
 // search is the steps in which the number of agents was raised. All but the last one have passed.
@@ -68,17 +72,9 @@ func (l load) Command() string {
 // steps that were complete by then.
 func raise(ctx context.Context, agents []int, run runFunc) (steps []load) {
 	for _, n := range agents {
-		step := load{Agents: n, Nodes: 1, Wanted: conversationsOf(n)}
-		var report scenario.CentreReport
-		err := run(step.Command(), &report)
+		step := measureStep(n, run)
 		if ctx.Err() != nil {
 			break
-		}
-		if err != nil {
-			step.Error = err.Error()
-		} else {
-			step = loadOf(report.Large, 1)
-			step.Wanted = conversationsOf(step.Agents)
 		}
 		steps = append(steps, step)
 		if !step.Passed() {
@@ -86,6 +82,54 @@ func raise(ctx context.Context, agents []int, run runFunc) (steps []load) {
 		}
 	}
 	return steps
+}
+
+// confirm repeats the largest step that has passed. If a repetition does not pass, the search ends with that run, and
+// the step before it is repeated.
+func confirm(ctx context.Context, steps []load, run runFunc) []load {
+	for i, step := range slices.Backward(steps) {
+		delays := []float64{step.AckP99}
+		for step.Passed() && len(delays) < runsOfLargest && ctx.Err() == nil {
+			again := measureStep(step.Agents, run)
+			if ctx.Err() != nil {
+				return steps
+			}
+			delays = append(delays, again.AckP99)
+			if !again.Passed() || again.AckP99 > step.AckP99 {
+				step = again
+			}
+		}
+		if len(delays) > 1 && step.Error == "" {
+			step.AckP99OfRuns = delays
+		}
+		steps[i] = step
+		if step.Passed() {
+			break
+		}
+		steps = steps[:i+1]
+	}
+	return steps
+}
+
+func measureStep(agents int, run runFunc) load {
+	step := load{Agents: agents, Nodes: 1, Wanted: conversationsOf(agents)}
+	var report scenario.CentreReport
+	if err := run(step.Command(), &report); err != nil {
+		step.Error = err.Error()
+		return step
+	}
+	step = loadOf(report.Large, 1)
+	step.Wanted = conversationsOf(step.Agents)
+	return step
+}
+
+// AckRange returns the p99 of acknowledgements, as a range if the step was repeated.
+func (l load) AckRange() string {
+	runs := l.AckP99OfRuns
+	if len(runs) == 0 {
+		return milliseconds(l.AckP99)
+	}
+	return fmt.Sprintf("%s to %s in %d runs", milliseconds(slices.Min(runs)), milliseconds(slices.Max(runs)), len(runs))
 }
 
 // parseSteps reads rising numbers of agents, such as "500,1000".
