@@ -10,7 +10,7 @@ import (
 	"parley/cluster/replica"
 	"parley/gateway/protocol"
 	"parley/node/configlease"
-	"parley/service"
+	"parley/service/backend"
 )
 
 // newConfigLease returns the lease without which this node of a cluster refuses callers.
@@ -18,7 +18,7 @@ func (n *Node) newConfigLease() *configlease.Lease {
 	return configlease.New(configlease.Options{Confirm: n.confirmConfig, Changed: n.applyConfigLease, Now: n.opts.Now})
 }
 
-// confirmConfig waits until this node has every change of the configuration that was committed before the call.
+// confirmConfig waits until this node has every change of the configuration that was acknowledged before the call.
 func (n *Node) confirmConfig(ctx context.Context) error {
 	if n.decidesAlone() {
 		return nil
@@ -26,10 +26,12 @@ func (n *Node) confirmConfig(ctx context.Context) error {
 	if err := n.confirmLeadership(ctx); err != nil {
 		return err
 	}
-	if refusal := service.SyncConfig(ctx, n.actors); refusal != nil {
-		return refusal
+	version, err := n.actors.LatestConfigVersion(ctx)
+	if err != nil {
+		return err
 	}
-	return nil
+	_, err = backend.AwaitConfig(ctx, n.actors, version)
+	return err
 }
 
 // decidesAlone reports whether this node has the only vote in shard 0, so that nothing is revoked without it.
@@ -47,7 +49,7 @@ func (n *Node) confirmLeadership(ctx context.Context) error {
 		return nil
 	}
 	result := make(chan error, 1)
-	n.replicas.ReadIndex(0, term, func(err error) { result <- err })
+	n.replicas.ConfirmTerm(0, term, func(err error) { result <- err })
 	select {
 	case err := <-result:
 		return err

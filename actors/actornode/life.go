@@ -113,6 +113,7 @@ func (n *Node) Stop() {
 	n.host.Handlers.Close()
 	n.loaders.Close()
 	n.queriers.Close()
+	n.versionReader.Close()
 	n.host.Finders.Close()
 	n.dispatcher.Close()
 	n.host.System.Shutdown()

@@ -59,6 +59,9 @@ type Node struct {
 		open int
 		is   chan struct{} // closed when every shard is open and the configuration is known
 	}
+
+	loggedVersion atomic.Pointer[loggedVersion]
+	versionReader *mailbox.Workers // reads loggedVersion from the log, without waiting for loaders
 }
 
 // New returns a node that does not lead any shards yet. Errors: all errors of the options.
@@ -84,6 +87,7 @@ func New(o Options) (*Node, error) {
 	n.ready.is = make(chan struct{})
 	n.metrics = newMetrics(o.Registerer)
 	n.dispatcher, n.loaders, n.queriers = new(dispatch.Pool), mailbox.NewWorkers(o.Loaders), mailbox.NewWorkers(o.Loaders)
+	n.versionReader = mailbox.NewWorkers(1)
 	n.host = n.newHost()
 	n.registerOutgoingMetrics()
 	n.registerShardMetrics()
@@ -138,6 +142,7 @@ func (n *Node) lead(l journal.Leadership) {
 
 func (n *Node) applied(shard uint16, e journal.Entry) {
 	if l := n.shards[shard].Load(); l != nil {
+		n.noteConfigVersion(l, e.Batch)
 		l.Applied(e)
 	}
 }

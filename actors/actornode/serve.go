@@ -33,7 +33,7 @@ func responseOf(err error) actors.Response {
 // serve starts a request. If it returns an error, the request was not started.
 func (n *Node) serve(r actors.Request) error {
 	cfg := n.Config()
-	if r.Config > cfg.Version && r.Kind != actors.Configuration {
+	if r.Config > cfg.Version && r.Kind != actors.Configuration && !asksConfigVersion(r) {
 		n.refreshConfig(nil)
 		return actors.ErrBehind
 	}
@@ -46,6 +46,10 @@ func (n *Node) serve(r actors.Request) error {
 	l := n.shards[r.Shard].Load()
 	if l == nil {
 		return actors.ErrNotHere
+	}
+	if asksConfigVersion(r) {
+		n.answerConfigVersion(l, r.Done)
+		return nil
 	}
 	switch r.Kind {
 	case actors.Number:

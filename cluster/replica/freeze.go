@@ -141,7 +141,7 @@ func (h *Host) Reached(ctx context.Context, claims []Claim) error {
 				answers <- fmt.Errorf("shard %d: %w", c.Shard, journal.ErrNotHeld)
 				return
 			}
-			g.pending = append(g.pending, pendingRead{c.Index, []func(error){func(err error) { answers <- err }}})
+			g.pending = append(g.pending, pendingRead{c.Index, []read{{done: func(err error) { answers <- err }}}})
 			g.releaseReads()
 			w.awaitApplier(g)
 		}})

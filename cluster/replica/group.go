@@ -41,11 +41,11 @@ type group struct {
 	stepped []*proposal // proposals that were passed to raft but whose index is not known yet
 	flying  []*proposal // proposals that are in the log but were not passed on to be applied yet
 
-	asks    []func(error)            // reads of this round
-	asked   map[uint64][]func(error) // reads that wait for confirmation by a quorum, by context
-	pending []pendingRead            // reads that wait for an index to be applied
-	calms   []func(uint64, error)    // calls that wait until nothing is in flight
-	applied uint64                   // the last applied index
+	asks    []read                // reads of this round
+	asked   map[uint64][]read     // reads that wait for confirmation by a quorum, by context
+	pending []pendingRead         // reads that wait for an index to be applied
+	calms   []func(uint64, error) // calls that wait until nothing is in flight
+	applied uint64                // the last applied index
 
 	writes  int               // number of jobs in the writer
 	applies int               // number of jobs in the applier
@@ -66,7 +66,7 @@ type group struct {
 
 type pendingRead struct {
 	index uint64
-	done  []func(error)
+	reads []read
 }
 
 // newGroup creates a group from the state in the store.
@@ -77,7 +77,7 @@ func newGroup(h *Host, shard uint16, now time.Time) (*group, error) {
 		return nil, fmt.Errorf("shard %d: %w", shard, err)
 	}
 	g := &group{h: h, shard: shard, replica: s.Replica, members: m, term: s.Hard.Term, applied: s.Applied,
-		spoken: now, learned: map[uint64]id.ID{}, heard: map[uint64]time.Time{}, asked: map[uint64][]func(error){},
+		spoken: now, learned: map[uint64]id.ID{}, heard: map[uint64]time.Time{}, asked: map[uint64][]read{},
 		filed: map[uint64]uint64{}, lent: map[uint64]bool{}}
 	g.rn, err = raft.NewRawNode(&raft.Config{
 		ID: s.Replica, Storage: groupLog{h, shard}, Applied: s.Applied, Logger: raftLog{h.opts.Logger, shard},

@@ -37,9 +37,10 @@ type event struct {
 
 // read is a pending ReadIndex.
 type read struct {
-	shard uint16
-	term  uint64
-	done  func(error)
+	shard    uint16
+	term     uint64
+	done     func(error)
+	termOnly bool // the read does not wait for the applier
 }
 
 // inbox contains the input of a worker.

@@ -59,15 +59,24 @@ func (h *Host) Propose(p journal.Proposal) error {
 // leads the shard in that term; otherwise it calls done with ErrNotLeader or ErrStopped. It asks a quorum and does not rely on
 // clocks. done must not block.
 func (h *Host) ReadIndex(shard uint16, term uint64, done func(error)) {
+	h.startRead(read{shard: shard, term: term, done: done})
+}
+
+// ConfirmTerm is like ReadIndex, but does not wait until entries are applied, so a slow disk does not delay it.
+func (h *Host) ConfirmTerm(shard uint16, term uint64, done func(error)) {
+	h.startRead(read{shard: shard, term: term, done: done, termOnly: true})
+}
+
+func (h *Host) startRead(r read) {
 	if h.opts.Faults.StaleRead {
-		done(nil)
+		r.done(nil)
 		return
 	}
-	if int(shard) >= id.MaxShards || term == 0 || h.shards[shard].led.Load() != term {
-		done(journal.ErrNotLeader)
+	if int(r.shard) >= id.MaxShards || r.term == 0 || h.shards[r.shard].led.Load() != r.term {
+		r.done(journal.ErrNotLeader)
 		return
 	}
-	if h.stopped() || !h.worker(shard).mailbox.ask(read{shard, term, done}) {
-		done(journal.ErrStopped)
+	if h.stopped() || !h.worker(r.shard).mailbox.ask(r) {
+		r.done(journal.ErrStopped)
 	}
 }

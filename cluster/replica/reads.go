@@ -26,12 +26,22 @@ func (g *group) askQuorum(w *worker) {
 func (g *group) confirmed(states []raft.ReadState) {
 	for _, s := range states {
 		ctx := binary.BigEndian.Uint64(s.RequestCtx)
-		done, ok := g.asked[ctx]
+		reads, ok := g.asked[ctx]
 		if !ok {
 			continue // the term of the read has ended
 		}
 		delete(g.asked, ctx)
-		g.pending = append(g.pending, pendingRead{s.Index, done})
+		waiting := reads[:0]
+		for _, r := range reads {
+			if r.termOnly {
+				r.done(nil)
+			} else {
+				waiting = append(waiting, r)
+			}
+		}
+		if len(waiting) > 0 {
+			g.pending = append(g.pending, pendingRead{s.Index, waiting})
+		}
 	}
 	g.releaseReads()
 }
@@ -42,8 +52,8 @@ func (g *group) releaseReads() {
 		if p.index > g.applied {
 			return false
 		}
-		for _, done := range p.done {
-			done(nil)
+		for _, r := range p.reads {
+			r.done(nil)
 		}
 		return true
 	})
@@ -55,12 +65,12 @@ func (g *group) failReads(err error) {
 		all = append(all, g.asked[ctx]...)
 	}
 	for _, p := range g.pending {
-		all = append(all, p.done...)
+		all = append(all, p.reads...)
 	}
 	g.asks, g.pending = nil, nil
 	clear(g.asked)
-	for _, done := range all {
-		done(err)
+	for _, r := range all {
+		r.done(err)
 	}
 }
 
@@ -72,7 +82,7 @@ func (w *worker) takeReads(reads []read) {
 			r.done(journal.ErrNotLeader)
 			continue
 		}
-		g.asks = append(g.asks, r.done)
+		g.asks = append(g.asks, r)
 		w.touch(g)
 	}
 }

@@ -96,6 +96,22 @@ func TestProposalWakesOneGoroutine(t *testing.T) {
 	}
 }
 
+func TestConfirmTermDoesNotWaitForTheApplier(t *testing.T) {
+	h := newSteppedHost(t)
+	h.propose(nil)
+	applier := (<-h.runnable).run().run().run()
+	var read, confirmed bool
+	h.ReadIndex(1, h.Term(1), func(err error) { read = err == nil })
+	h.ConfirmTerm(1, h.Term(1), func(err error) { confirmed = err == nil })
+	if h.runAll(); read || !confirmed {
+		t.Errorf("while the applier stalls: read %v, confirmed %v", read, confirmed)
+	}
+	h.runnable <- applier
+	if h.runAll(); !read {
+		t.Error("the read is not answered")
+	}
+}
+
 // A read that waits for the applier needs no tick, whether the result arrives before or after the read begins to wait.
 func TestReadIsAnsweredWhenItsEntryIsApplied(t *testing.T) {
 	for _, resultFirst := range []bool{false, true} {

@@ -17,12 +17,12 @@ const Term = 10 * time.Second
 const (
 	renewEvery    = 2 * time.Second
 	retryEvery    = pace.Beat
-	attemptWithin = 3 * time.Second
+	attemptWithin = 3 * time.Second // at least; an attempt may take the rest of the term
 )
 
 // Options configures a Lease. All fields are required.
 type Options struct {
-	// Confirm returns nil when the node has every change of the configuration that was committed before the call.
+	// Confirm returns nil when the node has every change of the configuration that was acknowledged before the call.
 	Confirm func(context.Context) error
 	// Changed is called with the last error of Confirm when the lease lapses, and with nil when it is valid again.
 	Changed func(error)
@@ -54,7 +54,7 @@ func (l *Lease) Run(ctx context.Context) {
 	lapsesAt := l.opts.Now().Add(Term) // a node that starts gets as much time as one that runs
 	for {
 		began := l.opts.Now()
-		attempt, cancel := context.WithTimeout(ctx, attemptWithin)
+		attempt, cancel := context.WithTimeout(ctx, max(attemptWithin, lapsesAt.Sub(began)))
 		err := l.opts.Confirm(attempt)
 		cancel()
 		if ctx.Err() != nil {
@@ -65,7 +65,10 @@ func (l *Lease) Run(ctx context.Context) {
 		every := retryEvery
 		if err == nil {
 			next.until = began.Add(Term)
-			lapsesAt, every = next.until, renewEvery
+			lapsesAt = next.until
+			if l.opts.Now().Sub(began) < renewEvery { // otherwise the next renewal is due already
+				every = renewEvery
+			}
 		}
 		next.lapsed = err != nil && !l.opts.Now().Before(lapsesAt)
 		if next.lapsed != last.lapsed {

@@ -73,6 +73,28 @@ func TestAnElectionDelaysNobody(t *testing.T) {
 	})
 }
 
+func TestALeaderThatAnswersSlowlyRenewsTheLease(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lease := configlease.New(configlease.Options{
+			Confirm: func(ctx context.Context) error {
+				select {
+				case <-time.After(4500 * time.Millisecond):
+					return nil
+				case <-ctx.Done():
+					return ctx.Err()
+				}
+			},
+			Changed: func(err error) { t.Errorf("the clients were sent away: %v", err) },
+			Now:     time.Now,
+		})
+		go lease.Run(t.Context())
+		time.Sleep(time.Minute)
+		if !lease.Valid(t.Context()) {
+			t.Error("a caller was refused")
+		}
+	})
+}
+
 func TestANodeThatIsCutOffRefusesCallersUntilItIsBack(t *testing.T) {
 	inBubble(t, false, func(t *testing.T, r *rig) {
 		time.Sleep(time.Minute)
