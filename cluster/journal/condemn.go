@@ -23,19 +23,28 @@ func (s *Store) Condemn(reason string) error {
 	return writeFile(s.fs, s.opts.Dir, condemnedName, reason+"\n")
 }
 
-// checkCondemned returns ErrCondemned if the folder is condemned.
-func checkCondemned(fs vfs.FS, dir string) error {
-	f, err := fs.Open(fs.PathJoin(dir, condemnedName))
+// readMark returns the text of a file that marks the folder.
+func readMark(fs vfs.FS, dir, name string) (reason string, found bool, _ error) {
+	f, err := fs.Open(fs.PathJoin(dir, name))
 	if oserror.IsNotExist(err) {
-		return nil
+		return "", false, nil
 	}
 	if err != nil {
-		return fmt.Errorf("journal: open %s: %w", condemnedName, err)
+		return "", false, fmt.Errorf("journal: open %s: %w", name, err)
 	}
 	defer f.Close()
-	reason, err := io.ReadAll(io.LimitReader(f, 4096))
+	text, err := io.ReadAll(io.LimitReader(f, 4096))
 	if err != nil {
-		return fmt.Errorf("journal: read %s: %w", condemnedName, err)
+		return "", false, fmt.Errorf("journal: read %s: %w", name, err)
+	}
+	return string(text), true, nil
+}
+
+// checkCondemned returns ErrCondemned if the folder is condemned.
+func checkCondemned(fs vfs.FS, dir string) error {
+	reason, found, err := readMark(fs, dir, condemnedName)
+	if !found {
+		return err
 	}
 	return fmt.Errorf("%w: %s: %sIts peers have all of its data: start it as a new node with an empty folder, and it copies the data from them", ErrCondemned, dir, reason)
 }

@@ -65,7 +65,7 @@ func (s *Store) MarkVersion(version int) error {
 // claimFolder creates the folder, or checks that it belongs to parley, and locks it. It returns the content of the marker. A
 // folder with a format above newest is refused.
 //
-// Errors: ErrForeign, ErrNewer, ErrLocked, ErrCondemned, each with the remedy.
+// Errors: ErrForeign, ErrNewer, ErrLocked, ErrCondemned, ErrOutdated, each with the remedy.
 func claimFolder(fs vfs.FS, dir string, newest int) (marker, io.Closer, error) {
 	marked, err := prepare(fs, dir)
 	if err != nil {
@@ -85,7 +85,7 @@ func claimFolder(fs vfs.FS, dir string, newest int) (marker, io.Closer, error) {
 
 // Prepare creates a data folder without a log, or checks that an existing folder belongs to parley.
 //
-// Errors: ErrForeign and ErrCondemned, each with the remedy, and those of the file system.
+// Errors: ErrForeign, ErrCondemned and ErrOutdated, each with the remedy, and those of the file system.
 func Prepare(fs vfs.FS, dir string) error {
 	_, err := prepare(fs, dir)
 	return err
@@ -101,6 +101,9 @@ func prepare(fs vfs.FS, dir string) (marked bool, err error) {
 		return false, fmt.Errorf("%w: %s cannot be read (%v). Give a folder that belongs to this user", ErrForeign, dir, err)
 	}
 	if err := checkCondemned(fs, dir); err != nil {
+		return false, err
+	}
+	if err := checkOutdated(fs, dir); err != nil {
 		return false, err
 	}
 	marked = slices.Contains(names, markerName)

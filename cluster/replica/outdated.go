@@ -19,22 +19,22 @@ func (g *group) stopIfOutdated() {
 	case nil:
 	case lostEntries:
 		if !g.h.failed() {
-			g.h.fatal(g.h.condemnOutdated(g.shard))
+			g.h.fatal(g.h.markOutdated(g.shard))
 		}
 	default:
 		panic(cause)
 	}
 }
 
-// condemnOutdated marks the data folder if other nodes can replace it, and returns the error with the remedy.
-func (h *Host) condemnOutdated(shard uint16) error {
-	err := fmt.Errorf("shard %d: %w", shard, ErrOutdated)
-	if _, ok := h.replaceable(); !ok {
-		return fmt.Errorf("%w. The other nodes have no majority without this one. Put the newest folder back, "+
-			"or run parley cluster recover on another node, and then start this one with an empty folder and --join", err)
+// markOutdated keeps the data folder from being used again, and returns the error with the remedy. The folder is not
+// condemned, because this node cannot know whether the other replicas are running, or are older copies too.
+func (h *Host) markOutdated(shard uint16) error {
+	const remedy = "Put the newest folder back if it exists. Otherwise see parley cluster status on another node. " +
+		"If all shards have leaders, empty the folder, and start this node with --join. If not, start the missing " +
+		"nodes first, or run parley cluster recover on the node with the newest data"
+	err := fmt.Errorf("shard %d: %w. %s", shard, ErrOutdated, remedy)
+	if failed := h.Store.MarkOutdated(err.Error()); failed != nil {
+		h.opts.Logger.Error("the folder is not marked", "err", failed)
 	}
-	if failed := h.Store.Condemn(err.Error()); failed != nil {
-		return fmt.Errorf("%w. Empty the folder, and start the node with --join (%v)", err, failed)
-	}
-	return fmt.Errorf("%w. At its next start the node empties the folder, and copies the data from the others", err)
+	return err
 }

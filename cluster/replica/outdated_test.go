@@ -2,6 +2,7 @@ package replica_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,8 +13,8 @@ import (
 	"parley/cluster/replica"
 )
 
-// A node whose folder is put back from an older copy ends with the reason. It gives up the folder only if the others
-// have a majority without it.
+// A node whose folder is put back from an older copy ends with the reason. The folder is refused from then on, but
+// it is not emptied, because the node cannot know what the others have.
 func TestAnOlderCopyOfAFolderEndsTheNode(t *testing.T) {
 	for name, nodes := range map[string]int{"of three": 3, "of two": 2} {
 		t.Run(name, func(t *testing.T) {
@@ -43,11 +44,17 @@ func TestAnOlderCopyOfAFolderEndsTheNode(t *testing.T) {
 					t.Errorf("ended with %v", err)
 				}
 				m.stop()
+				if err := journal.ClearCondemned(older, journaltest.Dir); err != nil { // as each start does
+					t.Fatal(err)
+				}
+				if kept, err := journal.Exists(older, journaltest.Dir); !kept {
+					t.Fatalf("the folder was emptied: %v", err)
+				}
 				s, err := journal.OpenStore(journaltest.Options(older))
 				if err == nil {
 					defer s.Close()
 				}
-				if errors.Is(err, journal.ErrCondemned) != (nodes == 3) {
+				if !errors.Is(err, journal.ErrOutdated) || !strings.Contains(err.Error(), "parley cluster recover") {
 					t.Errorf("the folder opens with %v", err)
 				}
 			})
