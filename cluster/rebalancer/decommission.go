@@ -27,7 +27,7 @@ type Decommission struct {
 
 // Decommission takes the next step for a node that is to leave, and has to be repeated until the result is Done. It
 // continues after a restart of any node. order puts the node into the state member.Draining or member.Leaving, and is
-// called only when the log has the decision.
+// called only when the log has the decision. If the cluster becomes unfit after the decision, Waits has the reason.
 //
 // Errors: ErrNoSuchNode, ErrStays, ErrNotReplaced, and those of order.
 func (s *Rebalancer) Decommission(
@@ -56,8 +56,20 @@ func (s *Rebalancer) Decommission(
 		if err := s.sameRelease(view); err != nil {
 			return Decommission{}, err
 		}
-		if err := s.askLeaving(ctx, asks, reports, leavingRequest{Node: m.ID}); err != nil {
+		// Only the leader of shard 0 reports the list. Without it, a node that drains may be in the list.
+		_, led := leaders(reports)[0]
+		begun := n.Decommissioning || !led && m.State == member.Draining
+		switch refusal, err := s.askLeaving(ctx, asks, reports, leavingRequest{Node: m.ID}); {
+		case begun && err != nil:
+			d.Waits = "an answer of the leader of shard 0"
+			return d, nil
+		case begun && refusal != "":
+			d.Waits = "the other nodes: " + refusal
+			return d, nil
+		case err != nil:
 			return Decommission{}, err
+		case refusal != "":
+			return Decommission{}, fmt.Errorf("%s: %w", refusal, ErrStays)
 		}
 		if d.Clients > 0 { // they leave first, because the other nodes answer slowly while they index the replicas
 			return d, order(m.ID, member.Draining)

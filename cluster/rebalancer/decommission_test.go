@@ -84,6 +84,36 @@ func TestDecommissionMovesClientsBeforeReplicas(t *testing.T) {
 	})
 }
 
+func TestADecommissionThatHasBegunWaitsForTheOtherNodes(t *testing.T) {
+	inBubble(t, func(w *world) {
+		a, b, c, d := w.add("a"), w.add("b"), w.add("c"), w.add("d")
+		w.until("on four nodes", 2*time.Minute, func() bool { return w.settled(a, b, c, d) })
+		d.clients.Store(5)
+		w.step("d")
+		w.pass(time.Minute)
+		leader := w.nodes[slices.IndexFunc(w.nodes, func(n *node) bool { return n.host.Term(0) != 0 })]
+		before := leader.host.Store.Group(0).Last
+		if w.step("d"); leader.host.Store.Group(0).Last != before {
+			w.t.Error("a repeated step has written to the log")
+		}
+
+		d.clients.Store(0)
+		c.stop()
+		w.pass(10 * time.Second)
+		if got := w.step("d"); !strings.Contains(got.Waits, "c does not answer") {
+			w.t.Errorf("while c is silent: %+v", got)
+		}
+		b.stop() // shard 0 loses its majority, or other shards do
+		w.pass(10 * time.Second)
+		if got := w.step("d"); !strings.Contains(got.Waits, "no leader") {
+			w.t.Errorf("while shards have no leader: %+v", got)
+		}
+		b.start()
+		c.start()
+		w.until("done", 2*time.Minute, func() bool { return w.step("d").Done })
+	})
+}
+
 func TestDecommissionKeepsThreeCopies(t *testing.T) {
 	inBubble(t, func(w *world) {
 		a, b, c := w.add("a"), w.add("b"), w.add("c")

@@ -29,18 +29,26 @@ func (s *Rebalancer) Keep(ctx context.Context, asks *member.PeerRequests, node i
 	if !slices.ContainsFunc(reports, func(r Report) bool { return slices.Contains(r.Leaving, node) }) {
 		return nil
 	}
-	return s.askLeaving(ctx, asks, reports, leavingRequest{Node: node, Undo: true})
+	refusal, err := s.askLeaving(ctx, asks, reports, leavingRequest{Node: node, Undo: true})
+	if refusal != "" {
+		return fmt.Errorf("%s: %w", refusal, ErrStays)
+	}
+	return err
 }
 
-// askLeaving has the leader of shard 0 decide a request. Errors: ErrStays, ErrNotReplaced.
-func (s *Rebalancer) askLeaving(ctx context.Context, asks *member.PeerRequests, reports []Report, r leavingRequest) error {
+// askLeaving has the leader of shard 0 decide a request, and returns the reason if it is refused.
+//
+// Errors: ErrNotReplaced.
+func (s *Rebalancer) askLeaving(
+	ctx context.Context, asks *member.PeerRequests, reports []Report, r leavingRequest,
+) (string, error) {
 	leader, led := leaders(reports)[0]
 	if !led {
-		return fmt.Errorf("shard 0 has no leader that answered: see parley cluster status: %w", ErrStays)
+		return "shard 0 has no leader that answered: see parley cluster status", nil
 	}
 	body, err := json.Marshal(r)
 	if err != nil {
-		return err
+		return "", err
 	}
 	ctx, cancel := context.WithTimeout(ctx, raiseWithin)
 	defer cancel()
@@ -50,13 +58,10 @@ func (s *Rebalancer) askLeaving(ctx context.Context, asks *member.PeerRequests, 
 	} else {
 		refusal, err = asks.Ask(ctx, leader.by, questionLeaving, body)
 	}
-	switch {
-	case err != nil:
-		return fmt.Errorf("%w: %w", ErrNotReplaced, err)
-	case len(refusal) > 0:
-		return fmt.Errorf("%s: %w", refusal, ErrStays)
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", ErrNotReplaced, err)
 	}
-	return nil
+	return string(refusal), nil
 }
 
 // answerLeaving decides a request on the leader of shard 0. It checks a node that is in the list again, because the
@@ -90,6 +95,9 @@ func (s *Rebalancer) answerLeaving(asks *member.PeerRequests, body []byte) (refu
 			return []byte(why), nil
 		}
 		leaving = append(leaving, r.Node)
+	}
+	if len(leaving) == len(known.leaving) { // the list is unchanged
+		return nil, nil
 	}
 	return nil, s.records.put(ctx, term, rowOf(leavingRow, leaving))
 }
