@@ -66,15 +66,25 @@ func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 
 // unclaimedLink returns a sign-in link for the first administrator, or "" if somebody has signed in with that account.
 func (n *Node) unclaimedLink(ctx context.Context, agent id.ID) (string, error) {
-	link, err := n.SignInLink(ctx, agent) // before the check, because the first sign-in ends only the links that exist
+	if claimed, err := n.hasSignedIn(ctx, agent); claimed || err != nil {
+		return "", err
+	}
+	link, err := n.SignInLink(ctx, agent)
 	if err != nil {
 		return "", err
 	}
-	view, err := n.actors.View(ctx, id.Ref{Kind: id.Agent, ID: agent})
-	if account, _ := view.(*agt.View); err != nil || account.GetSignedInAt() != 0 {
+	// The first sign-in ends only the links that exist, so it must not have come before this one was stored.
+	if claimed, err := n.hasSignedIn(ctx, agent); claimed || err != nil {
 		return "", err
 	}
 	return link, nil
+}
+
+// hasSignedIn reports whether an agent has ever signed in.
+func (n *Node) hasSignedIn(ctx context.Context, agent id.ID) (bool, error) {
+	view, err := n.actors.View(ctx, id.Ref{Kind: id.Agent, ID: agent})
+	account, _ := view.(*agt.View)
+	return account.GetSignedInAt() != 0, err
 }
 
 // createAdministrator adds the agent with the login admin, in the name of the operator.
