@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"sync/atomic"
 	"time"
+
+	"parley/cluster/replica"
 )
 
 const (
@@ -45,18 +47,24 @@ func (n *Node) awaitShards(ctx context.Context) error {
 	}
 }
 
-// inAMajority reports whether this node of a cluster has a replica with a leader. What it has heard of other shards may be outdated.
-func (n *Node) inAMajority() bool {
-	for shard := range n.replicas.Shards() {
-		if leader, _ := n.replicas.Leader(shard); !leader.IsZero() {
-			return n.peers != nil
+// inAMajority reports whether this is a node of a cluster that has a replica with a leader.
+func (n *Node) inAMajority() bool { return n.peers != nil && hasLedReplica(n.replicas) }
+
+// hasLedReplica reports whether one of the host's own replicas has a leader. The directory of calls would not do,
+// because it never forgets the leaders of other shards.
+func hasLedReplica(host *replica.Host) bool {
+	for shard := range host.Shards() {
+		_, notHeld := host.Members(shard)
+		if leader, _ := host.Leader(shard); notHeld == nil && !leader.IsZero() {
+			return true
 		}
 	}
 	return false
 }
 
-// addChecks defines when the node is ready. It stays ready while some shards have no leader, because no other node could serve these, and
-// load balancers would be left without any. started is when the node began to wait for leaders.
+// addChecks defines when the node is ready. It stays ready while some shards have no leader, because no other node
+// could serve these, and load balancers would be left without any. Shard 0 is the exception: without its leader the
+// lease lapses, and the node drains. started is when the node began to wait for leaders.
 func (n *Node) addChecks(started time.Time) {
 	n.checks.Add("journal", func(context.Context) error { return n.replicas.Stats().Failed })
 	n.checks.Add("shards", func(ctx context.Context) error {

@@ -14,19 +14,10 @@ import (
 const refusedLook = time.Second
 
 // led reports whether this node takes part in a cluster: one of its own replicas has a leader, and its lease has not
-// lapsed. What it has heard about the leaders of other shards proves nothing, because it never forgets them.
+// lapsed.
 func (p *peers) led() bool {
 	host, lease := p.host.Load(), p.lease.Load()
-	if host == nil || lease != nil && lease.Lapsed() {
-		return false
-	}
-	for shard := range host.Shards() {
-		_, notHeld := host.Members(shard)
-		if leader, _ := host.Leader(shard); notHeld == nil && !leader.IsZero() {
-			return true
-		}
-	}
-	return false
+	return host != nil && (lease == nil || !lease.Lapsed()) && hasLedReplica(host)
 }
 
 // abandoned ends the process of a node when the rest of its cluster was recovered, or has replaced its keys, without it.
