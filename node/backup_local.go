@@ -2,11 +2,20 @@ package node
 
 import (
 	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
+	"parley/engine/msg/era"
+	"parley/internal/backoff"
 	"parley/node/admin"
 )
 
@@ -21,13 +30,20 @@ const (
 	localBackupsLeave = 5 << 30
 	// noRoomRetry is the pause after a backup that did not fit, because each attempt may write gigabytes.
 	noRoomRetry = time.Hour
+	// oldBackupsLook is how often a node looks for local backups that it will not remove.
+	oldBackupsLook = time.Minute
 )
 
 // keepLocally makes the options those of the local backups.
-func (n *Node) keepLocally(o *admin.ChunkedOptions, fs vfs.FS) {
-	keepFree := max(localBackupsLeave, 2*uint64(n.conf.Limits.DiskReserve))
-	o.To = backup.Folder{FS: fs, Dir: n.conf.LocalBackups(), KeepFree: keepFree}
+func (n *Node) keepLocally(o *admin.ChunkedOptions, disk vfs.FS) {
+	o.To = backup.Folder{FS: disk, Dir: n.conf.LocalBackups()}
 	o.Automatic, o.Incremental, o.Keep = true, true, localBackupsKept
+}
+
+// roomForData returns the disk space that a local backup must leave free. It lets the database double, because
+// backups give up their space only when the next one is due.
+func (n *Node) roomForData() uint64 {
+	return max(localBackupsLeave, 2*uint64(n.conf.Limits.DiskReserve)) + n.replicas.Store.Stats().LogBytes
 }
 
 // backsUpLocally reports whether backup.to is empty, and this is the only node of its cluster.
@@ -51,4 +67,47 @@ func (n *Node) hasLocalBackups() bool {
 	}
 	_, err := cmp.Or(n.opts.FS, vfs.Default).Stat(n.conf.LocalBackups())
 	return err == nil
+}
+
+// watchOldBackups warns of local backups that no schedule removes, until ctx ends. They keep data that is erased later.
+func (n *Node) watchOldBackups(ctx context.Context) {
+	var warning atomic.Pointer[string]
+	warning.Store(new(""))
+	n.checks.Note("old-backups", func() string { return *warning.Load() })
+	for {
+		if found, err := n.oldBackupsWarning(ctx); err == nil { // otherwise the last result stays
+			warning.Store(&found)
+		}
+		if !backoff.Sleep(ctx, oldBackupsLook) {
+			return
+		}
+	}
+}
+
+// oldBackupsWarning names the local backups that no schedule removes, or returns "". These are all of them once the
+// node has a destination or other nodes, and after a restore those that the restored centre does not know.
+func (n *Node) oldBackupsWarning(ctx context.Context) (string, error) {
+	folder := backup.Folder{FS: cmp.Or(n.opts.FS, vfs.Default), Dir: n.conf.LocalBackups()}
+	names, err := backup.Automatic(ctx, folder)
+	if errors.Is(err, fs.ErrNotExist) {
+		return "", nil
+	}
+	if err != nil || len(names) == 0 {
+		return "", err
+	}
+	if n.backsUpLocally() || n.conf.Backup.To == folder.Dir {
+		head, err := n.registerHead(ctx)
+		if err != nil {
+			return "", err
+		}
+		names = slices.DeleteFunc(names, func(name string) bool {
+			known := func(b *era.Backup) bool { return strings.TrimSuffix(b.Name, ".part") == name }
+			return slices.ContainsFunc(head.GetBackups(), known)
+		})
+	}
+	if len(names) == 0 {
+		return "", nil
+	}
+	return fmt.Sprintf("%s has automatic backups that are no longer removed, and keep erased data. "+
+		"Remove them once you have newer backups: %s", folder.Dir, strings.Join(names, ", ")), nil
 }

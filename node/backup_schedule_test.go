@@ -37,10 +37,14 @@ type backupRig struct {
 // smallDisk is the machine's file system with the free space that a test sets.
 type smallDisk struct {
 	vfs.FS
-	free atomic.Uint64
+	free     atomic.Uint64
+	fullWith string // the disk is full while this file exists
 }
 
 func (d *smallDisk) GetDiskUsage(string) (vfs.DiskUsage, error) {
+	if _, err := os.Stat(d.fullWith); err == nil {
+		return vfs.DiskUsage{}, nil
+	}
 	return vfs.DiskUsage{AvailBytes: d.free.Load()}, nil
 }
 
@@ -160,7 +164,7 @@ func TestALocalBackupDoesNotFillTheDisk(t *testing.T) {
 	r := newBackupRig(t, func(*config.Config) {})
 	r.must(r.after(localBackupsAfter))
 	before := r.backups()
-	r.disk.free.Store(localBackupsLeave)
+	r.disk.free.Store(localBackupsLeave + r.replicas.Store.Stats().LogBytes/2)
 	if err := r.after(day); !errors.Is(err, backup.ErrNoRoom) {
 		t.Fatalf("without room: %v", err)
 	}
@@ -172,6 +176,48 @@ func TestALocalBackupDoesNotFillTheDisk(t *testing.T) {
 	if left := r.backups(); len(left) != 2 {
 		t.Errorf("with room again, the folder has %q", left)
 	}
+}
+
+func TestOlderLocalBackupsGiveWayOnAFullDisk(t *testing.T) {
+	r := newBackupRig(t, func(*config.Config) {})
+	byHand, err := r.schedule.client.CreateBackup(t.Context(), r.schedule.opts.BackupOptions)
+	r.must(err)
+	for range 3 {
+		r.must(r.after(day))
+	}
+	before := r.backups()
+	r.disk.fullWith = filepath.Join(r.conf.LocalBackups(), before[1])
+	r.must(r.after(day))
+	if left := r.backups(); len(left) != 3 || left[0] != byHand.Name || left[1] != before[3] {
+		t.Errorf("the folder has %q, and had %q", left, before)
+	}
+}
+
+func TestLocalBackupsThatAreNotRemovedAreNamed(t *testing.T) {
+	r := newBackupRig(t, func(*config.Config) {})
+	check := func(n *Node, when string, want ...string) {
+		t.Helper()
+		got, err := n.oldBackupsWarning(t.Context())
+		r.must(err)
+		if (got == "") != (want == nil) || want != nil && !strings.HasSuffix(got, ": "+strings.Join(want, ", ")) {
+			t.Errorf("%s: the warning is %q, want %q in it", when, got, want)
+		}
+	}
+	check(r.Node, "without a folder")
+	_, err := r.schedule.client.CreateBackup(t.Context(), r.schedule.opts.BackupOptions)
+	r.must(err)
+	r.must(r.after(day))
+	r.must(r.after(day))
+	automatic := r.backups()[1:]
+	check(r.Node, "while the schedule removes them")
+	r.must(r.schedule.client.Forget(t.Context(), automatic[1]))
+	check(r.Node, "after a restore of the older one", automatic[1])
+
+	declined := &Node{conf: r.conf}
+	declined.conf.Backup.To = config.None
+	check(declined, "with another backup.to", automatic...)
+	r.must(os.RemoveAll(r.conf.LocalBackups()))
+	check(declined, "after the folder was removed")
 }
 
 func TestANewDestinationInS3NeedsRecipients(t *testing.T) {

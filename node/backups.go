@@ -72,6 +72,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	}
 	client := admin.Client{Addr: n.Addresses().OpsURL, Token: n.conf.OpsToken}
 	running.Go(func() { n.closeLogs(ctx, client) })
+	running.Go(func() { n.watchOldBackups(ctx) })
 	if conf.To == config.None {
 		return nil
 	}
@@ -248,6 +249,10 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 		return needed || !slices.ContainsFunc(known, func(b admin.BackupRecord) bool { // one from the future was made with a wrong clock
 			return b.Finished() && b.In(o.To) && !b.At.Before(due) && b.At.Before(now.Add(time.Hour))
 		})
+	}
+	if folder, ok := o.To.(backup.Folder); ok && o.Automatic {
+		folder.KeepFree = n.roomForData()
+		o.To = folder
 	}
 	made, err := s.client.CreateChunkedBackup(ctx, o)
 	switch {

@@ -52,7 +52,7 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 			kept = append(kept, e)
 		case e.State == Part:
 			unwanted = append(unwanted, e.Name)
-		case r.OnlyAutomatic && !l.isAutomatic(ctx, e.Name):
+		case r.OnlyAutomatic && !isAutomatic(ctx, l.d, e.Name):
 			kept = append(kept, e)
 		case r.Known != nil && !r.Known(e.Name):
 			kept = append(kept, e)
@@ -93,9 +93,16 @@ func (w *ChunkWriter) MarkAutomatic() error {
 }
 
 // isAutomatic reports whether a backup certainly has the mark of MarkAutomatic.
-func (l *Lock) isAutomatic(ctx context.Context, name string) bool {
-	_, err := l.d.Get(ctx, name+"/"+automaticName)
+func isAutomatic(ctx context.Context, d Destination, name string) bool {
+	_, err := d.Get(ctx, name+"/"+automaticName)
 	return err == nil
+}
+
+// Automatic returns the names of the backups that have the mark of MarkAutomatic, the oldest first.
+func Automatic(ctx context.Context, d Destination) ([]string, error) {
+	names, err := d.Folders(ctx, "")
+	slices.Sort(names)
+	return slices.DeleteFunc(names, func(name string) bool { return !isAutomatic(ctx, d, name) }), err
 }
 
 func (l *Lock) remove(ctx context.Context, key string) error {

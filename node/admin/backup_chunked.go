@@ -69,6 +69,9 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 	}
 	made, cluster, err := r.write(ctx, keysDir, gossip, known)
 	retention := backup.Retention{Cluster: cluster, Forget: func(name string) error { return r.forget(ctx, name) }}
+	if errors.Is(err, backup.ErrNoRoom) && o.Automatic && r.makeRoom(ctx, retention, known) {
+		made, _, err = r.write(ctx, keysDir, gossip, known)
+	}
 	if err != nil {
 		if cluster != "" && ctx.Err() == nil {
 			_, _ = r.lock.Prune(ctx, retention) // otherwise the next backup does it
@@ -97,6 +100,17 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 		made.Warning = errors.Join(made.Warning, fmt.Errorf("%s and older backups stay, because this cluster does not remember them. If it has lost its data, restore one of them; otherwise remove them", unknown[0]))
 	}
 	return made, nil
+}
+
+// makeRoom removes all automatic backups but the newest, because the data on the same disk needs the space more. It
+// reports whether a finished backup was removed.
+func (r *chunkedRun) makeRoom(ctx context.Context, retention backup.Retention, known []BackupRecord) bool {
+	retention.Keep, retention.OnlyAutomatic = 1, true
+	retention.Known = func(name string) bool {
+		return slices.ContainsFunc(known, func(b BackupRecord) bool { return b.Name == name })
+	}
+	removed, err := r.lock.Prune(ctx, retention)
+	return err == nil && slices.ContainsFunc(removed, retention.Known)
 }
 
 // hasNothingToDo reports whether the cluster's list shows that no backup is due or unfinished. Each new leader of
