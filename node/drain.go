@@ -52,6 +52,32 @@ func (n *Node) leave() error {
 	return n.changeDrain(func(d *drainState) { d.leaving = true })
 }
 
+// DrainOrder is what operators have ordered a node to hand over. The zero value is nothing.
+type DrainOrder struct{ ordered, leaving bool }
+
+// DrainOrder returns the order that is in effect, or that was when the node stopped.
+func (n *Node) DrainOrder() DrainOrder {
+	if n.peers == nil {
+		return DrainOrder{}
+	}
+	d := &n.peers.drain
+	d.Lock()
+	defer d.Unlock()
+	return DrainOrder{ordered: d.ordered, leaving: d.leaving}
+}
+
+// continueDrain applies Options.Drain while the node starts.
+func (n *Node) continueDrain() {
+	order := n.opts.Drain
+	if n.peers == nil || order == (DrainOrder{}) {
+		return
+	}
+	n.log.Info("this node stays drained, as an operator has ordered")
+	if err := n.changeDrain(func(d *drainState) { d.ordered, d.leaving = order.ordered, order.leaving }); err != nil {
+		n.log.Warn("the other nodes may learn late that this node is drained", "err", err)
+	}
+}
+
 // changeDrain applies a change to readiness, the gateway and the gossip. After an error the other nodes learn of it later.
 func (n *Node) changeDrain(change func(*drainState)) error {
 	d := &n.peers.drain

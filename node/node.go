@@ -161,6 +161,7 @@ func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) 
 	if n.peers != nil {
 		n.watchHealth(registry)
 	}
+	n.continueDrain()
 	n.startAdmin(registry)
 	if err := n.pauseRestored(ctx, restored); err != nil {
 		return errors.Join(fmt.Errorf("pause the restored centre: %w", err), n.Stop())

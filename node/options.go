@@ -42,6 +42,8 @@ type Options struct {
 	AwaitInit bool
 	// NewCentre lets the node create a centre although backup.to has backups that were made with its keys.
 	NewCentre bool
+	// Drain is the DrainOrder of the previous node of this process, if no operator has asked for the restart.
+	Drain DrainOrder
 	// ConfigFile is the file that Config was read from, for the commands that messages suggest; empty: none.
 	ConfigFile string
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/alecthomas/kong"
@@ -82,7 +83,7 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 	stopTraces := startTraces(&o)
 	defer stopTraces()
 	for {
-		if err := c.run(ctx, s, o); !errors.Is(err, errIndexDamaged) {
+		if o.Drain, err = c.run(ctx, s, o); !errors.Is(err, errIndexDamaged) {
 			return err
 		}
 		o.AwaitInit = true
@@ -92,41 +93,45 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 // errIndexDamaged ends a run of a node that has to be started again, because only its start rebuilds an index.
 var errIndexDamaged = errors.New("an index is damaged")
 
-// run starts a node, and stops it when ctx ends or when one of its indexes is found to be damaged.
-func (c *serveCmd) run(ctx context.Context, s streams, o node.Options) (err error) {
+// run starts a node, and stops it when ctx ends or when one of its indexes is found to be damaged. It returns
+// the drain that was in effect at the end.
+func (c *serveCmd) run(ctx context.Context, s streams, o node.Options) (_ node.DrainOrder, err error) {
 	conf := o.Config
 	// Without --demo the site stays closed and answers 404, where the gateway would send the page of the console.
 	site := server.NewSite(o.Logger)
 	o.Middleware = site.Middleware
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false); err != nil {
-		return err
+		return o.Drain, err
 	}
 	if c.Demo {
 		o.Config.PublicURL = listen.PublicURL(conf, o.Clients.Addr()) // for the links of e-mails
 	}
 	n, err := node.Start(ctx, o)
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) { // it was stopped while it waited for other nodes
-		return nil
+		return o.Drain, nil
 	}
 	if err != nil {
-		return err
+		return o.Drain, err
 	}
 	serving, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
-	go func() {
+	var watching sync.WaitGroup
+	watching.Go(func() {
 		if index := n.Core().AwaitDamage(serving); index != "" {
 			o.Logger.Warn("the node stops and starts again, to rebuild a damaged index", "index", index)
 			stop(errIndexDamaged)
 		}
-	}()
-	err = errors.Join(c.serve(serving, s, n, site), n.Stop())
+	})
+	err = c.serve(serving, s, n, site)
+	stop(nil)
+	watching.Wait()
+	err = errors.Join(err, n.Stop())
 	if ctx.Err() != nil || !errors.Is(context.Cause(serving), errIndexDamaged) {
-		return err
+		return n.DrainOrder(), err
 	}
 	if err != nil {
 		o.Logger.Warn("the node has stopped with an error", "err", err)
 	}
-	return errIndexDamaged
+	return n.DrainOrder(), errIndexDamaged
 }
 
 // serve prints the addresses of the node, and returns when ctx ends.
