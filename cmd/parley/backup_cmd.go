@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -82,6 +83,7 @@ func (b backupOutput) kind() string {
 	return ""
 }
 
+// Run reads the backup. Errors: errDiffers if it is undamaged, but lacks attachments or the log that was asked for.
 func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 	b, err := c.open(ctx, c.Config)
 	if err != nil {
@@ -104,10 +106,14 @@ func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 	case err != nil:
 		return err
 	}
+	var verdict error
+	if len(m.Missing) > 0 || c.Log && log == nil {
+		verdict = errDiffers
+	}
 	if c.JSON {
 		shown := showBackup(b.name, backup.Whole, "", v.Manifest)
 		shown.Log = log
-		return writeJSON(s.Out, shown)
+		return cmp.Or(writeJSON(s.Out, shown), verdict)
 	}
 	_, err = fmt.Fprintf(s.Out, "whole: %d shards, %d attachments, %s, made %s of cluster %s\n",
 		len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Began.Format(time.RFC3339), m.Cluster)
@@ -119,7 +125,7 @@ func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 	} else if c.Log {
 		fmt.Fprintln(s.Out, "no log continues this backup")
 	}
-	return tellMissing(s.Out, m.Missing)
+	return cmp.Or(tellMissing(s.Out, m.Missing), verdict)
 }
 
 // missingShown is how many missing attachments are printed by name; --json has all.
