@@ -193,6 +193,8 @@ func (c *Config) checkCondition(r *rules.Rule, one *rules.Condition) error {
 	case ref.Kind == id.Inbox && c.Inboxes[ref.ID] == nil, ref.Kind == id.Queue && c.Queues[ref.ID] == nil,
 		ref.Kind == id.Label && c.Labels[ref.ID] == nil, ref.Kind == id.Agent && c.Agents[ref.ID] == nil:
 		return fmt.Errorf("there is no %s %s", ref.Kind, one.Value)
+	case ref.Kind == id.Queue && isClosedTo(r, ref.ID):
+		return errSyntheticQueue
 	case field != rules.Attribute || !slices.Contains([]string{"is", "is_not", "less", "more"}, one.Op):
 		return nil
 	}
@@ -208,7 +210,17 @@ func (c *Config) checkCondition(r *rules.Rule, one *rules.Condition) error {
 	return nil
 }
 
+var errSyntheticQueue = errors.New("the queue belongs to a load test or to the availability probe")
+
+// isClosedTo reports whether a queue belongs to a load test or to the probe, while the rule is one of the centre.
+func isClosedTo(r *rules.Rule, queue id.ID) bool {
+	return queue.OfLoadTest() && !id.FromBytes(r.Id).OfLoadTest()
+}
+
 func (c *Config) checkAction(r *rules.Rule, a *act.Action) error {
+	if a.GetDo() == act.Do_TRANSFER && isClosedTo(r, id.FromBytes(a.Id)) {
+		return errSyntheticQueue
+	}
 	problem := ""
 	switch exists := c.Agents[id.FromBytes(a.GetId())] != nil; a.GetDo() {
 	case act.Do_SET_STATUS:

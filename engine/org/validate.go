@@ -38,6 +38,9 @@ func (m *Machine) valid(c *change) error {
 	if err := m.validArchive(c.object); err != nil {
 		return err
 	}
+	if err := validDestinations(c.object); err != nil {
+		return err
+	}
 	switch o := c.object.(type) {
 	case *centre.Queue:
 		return m.validQueue(o)

@@ -1,6 +1,6 @@
 import { tag } from '../i18n';
 import { languageName } from '../offers/Offers';
-import type { Attribute, Config } from '../settings/model/config';
+import { type Attribute, canBeChosen, type Config } from '../settings/model/config';
 import { field as setting } from '../settings/model/fields';
 import { LANGUAGES } from '../settings/model/versions';
 import { t as settings } from '../settings/locales';
@@ -168,9 +168,9 @@ export class Vocabulary {
     const { inboxes, queues, agents, labels } = this.#config;
     switch (field) {
       case 'inbox':
-        return choice(inboxes.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
+        return choice(inboxes.map((i) => ({ id: i.id, name: i.name, hidden: !canBeChosen(i) })));
       case 'queue':
-        return choice(queues.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
+        return choice(queues.map((q) => ({ id: q.id, name: q.name, hidden: !canBeChosen(q) })));
       case 'agent':
         return {
           ...choice(agents.map(({ id, name, deactivated }) => ({ id, name, hidden: deactivated }))),

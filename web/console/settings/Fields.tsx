@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import { useEditorState } from './editorContext';
 import { HoursField } from './HoursField';
 import { t } from './locales';
-import { type Attribute, idOf, type Key, kindOf } from './model/config';
+import { type Attribute, canBeChosen, idOf, type Key, kindOf } from './model/config';
 import { type Field, field } from './model/fields';
 import { proposedZone } from './model/hours';
 import { OverflowField } from './OverflowField';
@@ -171,7 +171,7 @@ export function SelectField({
 }) {
   const b = useField(key, name);
   const menu = useAgentMenu(b.text, b.set);
-  const offered = options.filter((o) => !o.archived || o.id === b.text);
+  const offered = options.filter((o) => canBeChosen(o) || o.id === b.text);
   return (
     <Row b={b}>
       <select

@@ -69,12 +69,19 @@ export function thing(config: Config, key: Key): Thing | undefined {
   return byId((config[LISTS[kind]] ?? []) as { id: string }[]).get(idOf(key)) as Thing | undefined;
 }
 
-/** Returns the inboxes that can be chosen: those that are not archived, and the one that is chosen already. */
-export const activeInboxes = (config: Config | null | undefined, chosen?: string): Inbox[] =>
-  (config?.inboxes ?? []).filter((i) => !i.archived || i.id === chosen);
+/**
+ * Reports whether an object is offered as a choice: it is not archived, and belongs neither to a load test nor to the
+ * availability probe. The identifiers of those begin with the mark of engine/id/loadtest.go.
+ */
+export const canBeChosen = (o: { id: string; archived?: boolean }): boolean =>
+  !o.archived && !o.id.includes('_ff6c6f6164');
 
-/** Returns the queues that can be chosen: those that are not archived. */
-export const activeIn = (config: Config | null): Queue[] => (config?.queues ?? []).filter((q) => !q.archived);
+/** Returns the inboxes that can be chosen, and the one that is chosen already. */
+export const activeInboxes = (config: Config | null | undefined, chosen?: string): Inbox[] =>
+  (config?.inboxes ?? []).filter((i) => canBeChosen(i) || i.id === chosen);
+
+/** Returns the queues that can be chosen. */
+export const activeIn = (config: Config | null): Queue[] => (config?.queues ?? []).filter(canBeChosen);
 
 const indexes = new WeakMap<object, Map<string, unknown>>();
 
