@@ -93,9 +93,20 @@ func (s *State) applyForgotten(e *ctc.Forget) {
 	s.drop(id.FromBytes(e.Conversation))
 }
 
+// hiddenSince is the cluster version that introduced ctc.Erase.HiddenFromPrograms.
+const hiddenSince = 8
+
+// hiddenFromPrograms reports whether the card has only conversations that webhooks and the event stream leave out.
+// The event of the erasure records this, because an erased card no longer names its inboxes.
+func (s *State) hiddenFromPrograms() bool {
+	isShown := func(l *ctc.Line) bool { return !id.FromBytes(l.Inbox).HiddenFromPrograms() }
+	return len(s.conversations) > 0 && !slices.ContainsFunc(s.conversations, isShown)
+}
+
 // erased adds the erasure of the card to an outcome. The state loses the text with the event, and the log by an effect.
 func (s *State) erased(out entity.Outcome, at int64, onRequest bool, env *entity.Env) entity.Outcome {
-	out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_Erased{Erased: &ctc.Erase{At: at}}}})
+	erased := &ctc.Erase{At: at, HiddenFromPrograms: env.ClusterVersion >= hiddenSince && s.hiddenFromPrograms()}
+	out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_Erased{Erased: erased}}})
 	for _, l := range s.conversations {
 		out.Effects = append(out.Effects, toConversation(id.FromBytes(l.Conversation), &conv.Command{Body: &conv.Command_Erase{
 			Erase: &conv.Erase{Why: conv.EraseWhy_WITH_CUSTOMER}}}))

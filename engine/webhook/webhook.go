@@ -66,7 +66,9 @@ func contactType(e *ctc.Event) string {
 			return "contact.separated"
 		}
 	case *ctc.Event_Erased:
-		return ContactErased
+		if !b.Erased.GetHiddenFromPrograms() {
+			return ContactErased
+		}
 	}
 	return ""
 }

@@ -1,6 +1,7 @@
 package webhook_test
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 	"time"
@@ -48,6 +49,34 @@ func TestLoadTestReachesWebhooksOnlyIfItAsks(t *testing.T) {
 			w := r.Post(r.admin, "assign", object{"conv": real, "agent": id.Format(id.Agent, marked)})
 			if !strings.Contains(w.Body.String(), "unknown_agent") {
 				t.Errorf("a real customer for a simulated agent: %s", w.Body)
+			}
+		})
+	}
+}
+
+// A card is erased with its last conversation, as after the retention period of a load test's or the probe's inbox.
+func TestTheErasureOfASimulatedCustomerReachesWebhooksOnlyIfTheLoadTestAsks(t *testing.T) {
+	for _, asks := range []bool{false, true} {
+		inRig(t, webhook.Options{}, func(r *rig) {
+			type object = map[string]any
+			inbox, queue := id.Format(id.Inbox, id.ForLoadTest(asks, 1, 0)), id.Format(id.Queue, gatewaytest.Queue)
+			done[any](r, "put_inbox", object{
+				"id": inbox, "name": "Test", "queue": queue, "style": "live", "anonymous": true,
+			})
+			r.subscribe("contact.erased")
+			since := time.Now().UnixMilli()
+			w := r.Post("Visitor "+inbox+":"+gatewaytest.Secret(1), "start", object{"text": "Simulated"})
+			var started protocol.StartOK
+			if err := json.Unmarshal(w.Body.Bytes(), &started); err != nil || started.Conv == "" {
+				t.Fatalf("%v: %s", err, w.Body)
+			}
+			done[any](r, "erase", protocol.OfConv{Conv: started.Conv})
+			if got := r.after(time.Minute); (len(got) > 0) != asks {
+				t.Errorf("with webhooks %v, the erasure sent %q", asks, summary(got))
+			}
+			stream := done[protocol.EventsOK](r, "events", object{"since": since})
+			if (len(stream.Events) > 0) != asks {
+				t.Errorf("with webhooks %v, the stream has %d events", asks, len(stream.Events))
 			}
 		})
 	}

@@ -699,12 +699,15 @@ func (x *Address) GetAlias() string {
 
 // Erase is both the command and its event.
 type Erase struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	At            int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"`          // unix ms; in a command of the cluster: when it was requested
-	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`           // in a command of the cluster: who requested it
-	Entered       [][]byte               `protobuf:"bytes,3,rep,name=entered,proto3" json:"entered,omitempty"` // in a command of an agent: the customer's entered records, which are erased too
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	At      int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"`          // unix ms; in a command of the cluster: when it was requested
+	By      []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`           // in a command of the cluster: who requested it
+	Entered [][]byte               `protobuf:"bytes,3,rep,name=entered,proto3" json:"entered,omitempty"` // in a command of an agent: the customer's entered records, which are erased too
+	// Of the event: the customer was simulated by a load test or by the probe, and no webhook or event stream has the
+	// erasure. Since cluster version 8.
+	HiddenFromPrograms bool `protobuf:"varint,4,opt,name=hidden_from_programs,json=hiddenFromPrograms,proto3" json:"hidden_from_programs,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *Erase) Reset() {
@@ -756,6 +759,13 @@ func (x *Erase) GetEntered() [][]byte {
 		return x.Entered
 	}
 	return nil
+}
+
+func (x *Erase) GetHiddenFromPrograms() bool {
+	if x != nil {
+		return x.HiddenFromPrograms
+	}
+	return false
 }
 
 // Forget names a conversation of the card, or a record that was merged into it.
@@ -3848,11 +3858,12 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\achannel\x18\x01 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
 	"\x02id\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x02id\x12\x1a\n" +
-	"\x05alias\x18\x04 \x01(\tB\x04\x80\xb5\x18\x03R\x05alias\"A\n" +
+	"\x05alias\x18\x04 \x01(\tB\x04\x80\xb5\x18\x03R\x05alias\"s\n" +
 	"\x05Erase\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
-	"\aentered\x18\x03 \x03(\fR\aentered\"f\n" +
+	"\aentered\x18\x03 \x03(\fR\aentered\x120\n" +
+	"\x14hidden_from_programs\x18\x04 \x01(\bR\x12hiddenFromPrograms\"f\n" +
 	"\x06Forget\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x18\n" +
 	"\acontact\x18\x02 \x01(\fR\acontact\x12\x1e\n" +

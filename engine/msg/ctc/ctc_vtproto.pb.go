@@ -1007,6 +1007,16 @@ func (m *Erase) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.HiddenFromPrograms {
+		i--
+		if m.HiddenFromPrograms {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x20
+	}
 	if len(m.Entered) > 0 {
 		for iNdEx := len(m.Entered) - 1; iNdEx >= 0; iNdEx-- {
 			i -= len(m.Entered[iNdEx])
@@ -4936,6 +4946,9 @@ func (m *Erase) SizeVT() (n int) {
 			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
+	if m.HiddenFromPrograms {
+		n += 2
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -8284,6 +8297,26 @@ func (m *Erase) unmarshalVTDepth(dAtA []byte, dEpTh int) error {
 			m.Entered = append(m.Entered, make([]byte, postIndex-iNdEx))
 			copy(m.Entered[len(m.Entered)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 4:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field HiddenFromPrograms", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.HiddenFromPrograms = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
