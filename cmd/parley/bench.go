@@ -26,7 +26,7 @@ import (
 // benchCmd is `parley bench`.
 type benchCmd struct {
 	Init   benchInitCmd   `cmd:"" help:"Print a scenario for a load test."`
-	Play   benchRunCmd    `cmd:"" name:"run" help:"Run a load test against your cluster or a temporary one. The exit code is 3 if it does not pass."`
+	Play   benchRunCmd    `cmd:"" name:"run" help:"Run a load test against your cluster or a temporary one. The exit code is 3 if it fails, and 5 if a part is undecided."`
 	Report benchReportCmd `cmd:"" help:"Merge the results of a load test's generators, or compare them with an earlier run."`
 	Clean  benchCleanCmd  `cmd:"" help:"Remove what load tests have left in a centre after a crash. It also ends those that run."`
 

@@ -44,17 +44,23 @@ func (f *verdictFlags) prepare() (err error) {
 	return cmp.Or(err, f.files().Check())
 }
 
-// tell writes the report. Errors: errDiffers if the test has failed, which an undecided part has not.
+// errUndecided ends a part of a load test that has neither passed nor failed with exit code 5, and prints nothing.
+var errUndecided = errors.New("undecided")
+
+// tell writes the report. Errors: errUndecided, and errDiffers if the test has failed.
 func (f *verdictFlags) tell(s streams, result *loadgen.Result) error {
 	result.Baseline = f.baseline
 	result.Conclude()
 	if err := f.files().Write(s.Out, s.Err, result); err != nil {
 		return err
 	}
-	if !result.Verdict.Passed && !result.Verdict.Undecided {
-		return errDiffers
+	switch {
+	case result.Verdict.Passed:
+		return nil
+	case result.Verdict.Undecided:
+		return errUndecided
 	}
-	return nil
+	return errDiffers
 }
 
 // benchRunCmd is `parley bench run`.

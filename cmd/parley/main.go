@@ -118,7 +118,8 @@ type usageError struct{ error }
 // errSilent ends a command with exit code 1 and prints nothing.
 var errSilent = errors.New("silent")
 
-// exitCode prints the error and returns the exit code: 0 success, 1 failure, 2 wrong usage, 3 differences or a failed load test.
+// exitCode prints the error and returns the exit code: 0 success, 1 failure, 2 wrong usage, 3 differences or a failed
+// load test, 5 an undecided part of a load test. A removed node ends with 4, exitRemoved.
 func exitCode(err error, stderr io.Writer) int {
 	var usage usageError
 	switch {
@@ -128,6 +129,8 @@ func exitCode(err error, stderr io.Writer) int {
 		return 1
 	case errors.Is(err, errDiffers):
 		return 3
+	case errors.Is(err, errUndecided):
+		return 5
 	case errors.As(err, &usage):
 		fmt.Fprintf(stderr, "parley: %v\nparley --help lists the commands\n", err)
 		return 2
