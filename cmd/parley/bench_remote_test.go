@@ -16,6 +16,7 @@ import (
 	"parley/bench/fixture"
 	"parley/bench/loadgen"
 	"parley/client"
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/testlevel"
@@ -70,6 +71,12 @@ func (c *borrowedCentre) wantUnchanged(after string) {
 	if now, _ := c.inUse(); now != c.before {
 		c.t.Fatalf("after %s the centre has\n%s\nand before it had\n%s", after, now, c.before)
 	}
+}
+
+func (c *borrowedCentre) pool() string {
+	config, err := c.api.ReadConfig(c.t.Context())
+	do(c.t, err)
+	return config.Pools[0].ID
 }
 
 func (c *borrowedCentre) bench(args ...string) []string {
@@ -134,6 +141,14 @@ func TestLoadTestCleansUpAfterAnInterruptAndACrash(t *testing.T) {
 	if now, again := c.inUse(); now == c.before || again != accounts {
 		t.Errorf("a second run has left nothing, or has made %d accounts of %d", again, accounts)
 	}
+	queue := id.Format(id.Queue, id.ForLoadTest(false, 9, 0))
+	do(t, c.api.Do(t.Context(), "put_queue", map[string]any{
+		"id": queue, "name": "Left by 0.6.0", "pool": c.pool(), "archived": true,
+	}, nil))
+	do(t, c.api.Do(t.Context(), "put_inbox", map[string]any{
+		"id": id.Format(id.Inbox, id.ForLoadTest(false, 9, 1)), "name": "Left by 0.6.0", "queue": queue,
+		"style": "live", "archived": true,
+	}, nil))
 	runProgram(t, "parley", c.bench("clean")...)
 	c.wantUnchanged("bench clean")
 	config, err := c.api.ReadConfig(t.Context())
