@@ -13,12 +13,21 @@ groups:
   - name: parley-objectives
     interval: 15s
     rules:
+      # These two rules match across centres, to recognise a target whose labels have changed by its name. A name that
+      # two targets have had at once for over six minutes belongs to several centres, and identifies no target.
+      - record: parley:targets_of_shared_name:count
+        expr: count by (job, instance) (up{job=~"parley|parley-probe"}) > 1
+      - record: parley:targets_of_unique_name:up
+        expr: >-
+          up{job=~"parley|parley-probe"}
+          unless on (job, instance) 15 * count_over_time(parley:targets_of_shared_name:count[1d]) > 360
       # The nodes that Prometheus knows. Discovery drops a pod without an address, so a centre is remembered for a day.
       # It is not remembered under earlier labels of nodes that are still scraped.
       - record: parley:targets:count
         expr: >-
           count by (cluster, namespace, job) (up{job="parley"})
-          or 0 * count by (cluster, namespace, job) (max_over_time(up{job="parley"}[1d]) unless on (instance) up{job="parley"})
+          or 0 * count by (cluster, namespace, job) (
+            max_over_time(up{job="parley"}[1d]) unless on (job, instance) parley:targets_of_unique_name:up)
       # The share of the probe's checks that fail. The probe of the job NAME has the job NAME-probe.
       - record: parley:probe_failed:ratio2m
         expr: >-
@@ -26,13 +35,19 @@ groups:
             sum by (cluster, namespace, job) (rate(parley_probe_checks_total{result!="ok"}[2m]))
             / (sum by (cluster, namespace, job) (rate(parley_probe_checks_total[2m])) > 0),
             "job", "$1", "job", "(.+)-probe")
-      # The share of the centre that is not available. Without a probe, it is the share of the shards that have no leader.
-      # If no node answers, there is no evidence of any leader.
+      # The share of the shards that have no leader.
+      - record: parley:leaderless:ratio
+        expr: >-
+          clamp_min(1 - sum by (cluster, namespace, job) (parley_replica_leaders)
+            / (max by (cluster, namespace, job) (parley_cluster_shards)
+              or 128 * group by (cluster, namespace, job) (parley_replica_leaders)), 0)
+      # The share of the centre that is not available is the worse of the two, because the probe uses only one shard.
+      # If no node answers and no probe runs, there is no evidence of any leader.
       - record: parley:unavailable:ratio
         expr: >-
-          parley:probe_failed:ratio2m
-          or clamp_min(1 - sum by (cluster, namespace, job) (parley_replica_leaders)
-            / (max by (cluster, namespace, job) (parley_cluster_shards) or 128 * group by (cluster, namespace, job) (parley_replica_leaders)), 0)
+          parley:probe_failed:ratio2m > parley:leaderless:ratio
+          or parley:leaderless:ratio
+          or parley:probe_failed:ratio2m
           or group by (cluster, namespace, job) (parley:targets:count)
       # Nodes of the previous release have only the counters whose series begin with their first failure.
       - record: parley:commands_failed:rate2m
@@ -123,9 +138,11 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyprobefails
       - alert: ParleyProbeDown
         expr: >-
-          group by (cluster, namespace, job) (max_over_time(up{job="parley-probe"}[1d]) unless on (instance) up{job="parley-probe"}
+          group by (cluster, namespace, job) (
+            max_over_time(up{job="parley-probe"}[1d]) unless on (job, instance) parley:targets_of_unique_name:up
             or up{job="parley-probe"})
-          unless sum by (cluster, namespace, job) (rate(parley_probe_checks_total[2m]) and on (instance) up == 1) > 0
+          unless sum by (cluster, namespace, job) (
+            rate(parley_probe_checks_total[2m]) and on (cluster, namespace, job, instance) up == 1) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -186,7 +203,8 @@ groups:
       - alert: ParleySlowAnswers
         # The second condition is for a quiet node, which has no command in some scrapes.
         expr: >-
-          histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1 and on (instance) up == 1
+          histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1
+          and on (cluster, namespace, job, instance) up == 1
           or histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
           and histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_session_ack_seconds_bucket[5m] offset 6m))) > 1
         for: 1m
@@ -202,7 +220,7 @@ groups:
           or label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
           or label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
           or label_replace(histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1)
-          and on (instance) up == 1
+          and on (cluster, namespace, job, instance) up == 1
         for: 1m
         keep_firing_for: 5m
         labels: {severity: warning}
@@ -232,10 +250,11 @@ groups:
       - alert: ParleySlowDisk
         # The time of a sync includes the wait for a CPU, so this alert waits a little longer than that one.
         expr: >-
-          (histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25 and on (instance) up == 1
+          (histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+          and on (cluster, namespace, job, instance) up == 1
           or histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
           and histogram_quantile(0.99, sum by (cluster, namespace, job, instance, le) (rate(parley_journal_fsync_seconds_bucket[5m] offset 6m))) > 0.25)
-          unless on (instance) ALERTS{alertname="ParleyCPUSaturated", alertstate="firing"}
+          unless on (cluster, namespace, job, instance) ALERTS{alertname="ParleyCPUSaturated", alertstate="firing"}
         for: 75s
         keep_firing_for: 5m
         labels: {severity: warning}
@@ -295,7 +314,9 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyoutgoinglate
       - alert: ParleyWebhooksBehind
         # Nodes of the previous release count only deliveries, each of which may have many events.
-        expr: (parley_webhook_events_waiting or on (instance) parley_webhook_deliveries_waiting) > 1000
+        expr: >-
+          (parley_webhook_events_waiting
+          or on (cluster, namespace, job, instance) parley_webhook_deliveries_waiting) > 1000
         for: 1m
         labels: {severity: warning}
         annotations:

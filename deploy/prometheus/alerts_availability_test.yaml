@@ -158,3 +158,68 @@ tests:
       - eval_time: 9m
         alertname: ParleyErrorBudgetBurn
         exp_alerts: [{exp_labels: {severity: critical, job: parley}, exp_annotations: *burn}]
+  - name: half of the shards have no leader while the probe's shard has one, and then no node is scraped
+    interval: 15s
+    input_series:
+      - {series: 'up{job="parley", instance="a"}', values: "1x20 0x19"}
+      - {series: 'parley_replica_leaders{job="parley", instance="a"}', values: "5x20 stale"}
+      - {series: 'parley_cluster_shards{job="parley", instance="a"}', values: "10x20 stale"}
+      - {series: 'parley_probe_checks_total{job="parley-probe", instance="p", result="ok"}', values: "0+1x40"}
+      - {series: 'parley_probe_checks_total{job="parley-probe", instance="p", result="send"}', values: "0x40"}
+    promql_expr_test:
+      - {expr: 'parley:unavailable:ratio + 0', eval_time: 4m, exp_samples: [{labels: '{job="parley"}', value: 0.5}]}
+      - {expr: 'parley:unavailable:ratio + 0', eval_time: 9m, exp_samples: [{labels: '{job="parley"}', value: 0}]}
+  - name: the nodes of production and staging have the same name, and each has its own faults
+    interval: 15s
+    input_series:
+      - series: 'up{job="parley", namespace="production", instance="a"}'
+        values: "1x20"
+      - series: 'up{job="parley", namespace="staging", instance="a"}'
+        values: "1x20"
+      - {series: 'parley_replica_leaders{job="parley", namespace="production", instance="a"}', values: "128x20"}
+      - {series: 'parley_replica_leaders{job="parley", namespace="staging", instance="a"}', values: "128x20"}
+      - series: 'parley_journal_fsync_seconds_bucket{job="parley", namespace="production", instance="a", le="0.5"}'
+        values: "0x20"
+      - series: 'parley_journal_fsync_seconds_bucket{job="parley", namespace="production", instance="a", le="+Inf"}'
+        values: "0+100x20"
+      - series: 'parley_node_cpu_wait_seconds{job="parley", namespace="production", instance="a"}'
+        values: "0x20"
+      - series: 'parley_node_cpu_wait_seconds{job="parley", namespace="staging", instance="a"}'
+        values: "0.2x20"
+      - series: 'parley_webhook_events_waiting{job="parley", namespace="staging", instance="a"}'
+        values: "0x20"
+      - series: 'parley_webhook_deliveries_waiting{job="parley", namespace="production", instance="a"}'
+        values: "2000x20"
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="ParleySlowDisk", namespace="production"}', value: 1}
+          - {labels: '{alertname="ParleyWebhooksBehind", namespace="production"}', value: 1}
+          - {labels: '{alertname="ParleyCPUSaturated", namespace="staging"}', value: 1}
+  - name: the node and the probe of production are gone, and those of staging have the same names
+    interval: 15s
+    input_series:
+      - series: 'up{job="parley", namespace="production", instance="a"}'
+        values: "1x40 stale"
+      - series: 'up{job="parley", namespace="staging", instance="a"}'
+        values: "1x80"
+      - series: 'parley_replica_leaders{job="parley", namespace="production", instance="a"}'
+        values: "128x40 stale"
+      - series: 'parley_replica_leaders{job="parley", namespace="staging", instance="a"}'
+        values: "128x80"
+      - series: 'up{job="parley-probe", namespace="production", instance="a"}'
+        values: "1x40 stale"
+      - series: 'up{job="parley-probe", namespace="staging", instance="a"}'
+        values: "1x80"
+      - series: 'parley_probe_checks_total{job="parley-probe", namespace="production", instance="a", result="ok"}'
+        values: "0+1x40 stale"
+      - series: 'parley_probe_checks_total{job="parley-probe", namespace="staging", instance="a", result="ok"}'
+        values: "0+1x80"
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="ParleyNodeDown", namespace="production"}', value: 1}
+          - {labels: '{alertname="ParleyProbeDown", namespace="production"}', value: 1}
+          - {labels: '{alertname="ParleyErrorBudgetBurn", namespace="production"}', value: 1}
