@@ -11,7 +11,6 @@ import (
 	"parley/engine/centre"
 	"parley/engine/channel"
 	"parley/engine/id"
-	"parley/engine/synthetic"
 )
 
 // CloneFor returns the same query for other shards.
@@ -140,7 +139,7 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 func (t *Table) includes(m *Measurement) bool {
 	q := t.query
 	switch {
-	case !slices.Contains(t.kinds, m.Kind), !t.includesClass(m), m.isWithdrawn(), synthetic.Is(m.Queue):
+	case !slices.Contains(t.kinds, m.Kind), !t.includesClass(m), m.isWithdrawn(), id.FromBytes(m.Queue).OfLoadTest():
 		return false
 	case len(q.Queue) > 0 && !bytes.Equal(q.Queue, m.Queue):
 		return false

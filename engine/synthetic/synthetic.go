@@ -1,4 +1,5 @@
-// Package synthetic says which conversations come from load tests and from the availability probe.
+// Package synthetic has the identifiers of the availability probe. They have the mark of a load test, so
+// ID.OfLoadTest holds for them, and their traffic counts in no report, table or export.
 package synthetic
 
 import "parley/engine/id"
@@ -18,7 +19,3 @@ func IsProbe(i id.ID) bool {
 	run, _ := i.LoadTestParts()
 	return i.HiddenFromPrograms() && run == probeRun
 }
-
-// Is reports whether the identifier of a queue, an inbox or an agent belongs to a load test or to the probe.
-// Their traffic counts in no report, table or export.
-func Is(identifier []byte) bool { return id.FromBytes(identifier).OfLoadTest() }

@@ -15,7 +15,6 @@ import (
 	"parley/engine/facts"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/engine/synthetic"
 	"parley/internal/cpushare"
 )
 
@@ -224,7 +223,7 @@ func (p *page) add(ctx context.Context, v *journal.View, conversation id.Ref) er
 	}
 	c := b.Conversation(conversation.ID)
 	started := c.View.StartedAt != 0 // an entity may have refused all its commands
-	if started && !synthetic.Is(c.View.Inbox) {
+	if started && !id.FromBytes(c.View.Inbox).OfLoadTest() {
 		p.answer.Conversations = append(p.answer.Conversations, c)
 		p.bytes += c.SizeVT()
 	}

@@ -156,7 +156,7 @@ func deletedAt(v *conv.View) uint32 {
 	switch {
 	case v.ErasedAt != 0:
 		return erased
-	case synthetic.IsProbe(id.FromBytes(v.Inbox)), synthetic.Is(v.Inbox) && v.Status == conv.Status_CLOSED:
+	case synthetic.IsProbe(id.FromBytes(v.Inbox)), id.FromBytes(v.Inbox).OfLoadTest() && v.Status == conv.Status_CLOSED:
 		return unlisted
 	}
 	return uint32(v.DeletedAt / 1000)

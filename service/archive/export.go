@@ -15,7 +15,6 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
-	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/cpushare"
@@ -146,7 +145,7 @@ func (p *exportPage) addCustomer(ctx context.Context) *protocol.Error {
 
 // isSimulated reports whether all conversations of a customer are those of a load test or of the probe.
 func isSimulated(card *ctc.View) bool {
-	isReal := func(l *ctc.Line) bool { return !synthetic.Is(l.Inbox) }
+	isReal := func(l *ctc.Line) bool { return !id.FromBytes(l.Inbox).OfLoadTest() }
 	return len(card.GetConversations()) > 0 && !slices.ContainsFunc(card.Conversations, isReal)
 }
 
@@ -162,7 +161,7 @@ func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
 	isFirstPart := after == 0
 	p.cursor.Seq = 0
 	v, err := service.ViewOf[*conv.View](ctx, p.Backend, ref)
-	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 || synthetic.Is(v.Inbox) {
+	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 || id.FromBytes(v.Inbox).OfLoadTest() {
 		return err
 	}
 	card, err := service.ViewOf[*ctc.View](ctx, p.Backend, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})

@@ -16,7 +16,6 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/era"
 	"parley/engine/report"
-	"parley/engine/synthetic"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/zone"
@@ -150,7 +149,7 @@ func addStates(
 ) (done bool, _ *protocol.Error) {
 	agents := id.ListBytes(slices.Collect(maps.Keys(x.Backend.Config().Agents)))
 	agents = slices.DeleteFunc(agents, func(a []byte) bool {
-		return bytes.Compare(a, export.NextAgent) < 0 || synthetic.Is(a)
+		return bytes.Compare(a, export.NextAgent) < 0 || id.FromBytes(a).OfLoadTest()
 	})
 	slices.SortFunc(agents, bytes.Compare)
 	if len(agents) == 0 || export.StatesSince >= export.StatesUntil {
