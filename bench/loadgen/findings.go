@@ -110,8 +110,12 @@ func (r *Result) firstToGiveWay(missed []Threshold) []string {
 	first := slices.MinFunc(missed, func(a, b Threshold) int { return since(a) - since(b) })
 	second := since(first)
 	s := r.Timeline[second]
-	text := fmt.Sprintf("First to give way: %s, at %s, with %s and %d open conversations.",
-		first.Figure, clock(second), formatRate(s.Planned), s.Open)
+	load := "with " + formatRate(s.Planned) + " and"
+	if !slices.ContainsFunc(r.Timeline[second:], func(later Sample) bool { return later.Planned > 0 }) {
+		load = "after the last arrival, with"
+	}
+	text := fmt.Sprintf("First to give way: %s, at %s, %s %d open conversations.",
+		first.Figure, clock(second), load, s.Open)
 	var busiest NodeLoad
 	for _, near := range r.Timeline[max(0, second-1):min(second+4, len(r.Timeline))] {
 		for _, n := range near.Nodes {

@@ -173,6 +173,15 @@ func TestVerdictOfParts(t *testing.T) {
 	wantText(t, merged(t, someResult(1), someResult(1)), "use --baseline")
 }
 
+func TestALimitThatGivesWayAfterTheStagesHasNoRate(t *testing.T) {
+	r := someResult(1, wait)
+	r.Of, r.Thresholds = 1, []Threshold{{wait, 99, 100}}
+	for second := 4; second < len(r.Timeline); second++ {
+		r.Timeline[second].Planned = 0
+	}
+	wantText(t, merged(t, r), "wait, at 0:05, after the last arrival, with 0 open conversations.")
+}
+
 // smallPart has 20 acknowledgements, of which some are slow, and a third of the arrivals.
 func smallPart(number, slow int) *Result {
 	r := someResult(number)
