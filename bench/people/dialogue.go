@@ -266,22 +266,22 @@ func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, turn Turn
 	var ok sendAnswer
 	afterKill := c.Kill.happened()
 	line := Message{
-		Talk: c.Number,
-		Conv: conv,
-		Key:  from.Key(),
-		By:   turn.By,
-		From: from.Gateway(),
-		To:   to.Gateway(),
-		Due:  c.due,
-		Sent: since,
+		Talk:      c.Number,
+		Conv:      conv,
+		Key:       from.Key(),
+		By:        turn.By,
+		From:      from.Gateway(),
+		To:        to.Gateway(),
+		Due:       c.due,
+		TimedFrom: since,
 	}
 	via, err := c.post(ctx, from, "send", line.Key, &protocol.Send{Conv: conv, Text: turn.Text}, &ok)
 	if err != nil {
 		return err
 	}
 	line.Acked, line.AckedBy = time.Now(), via
-	c.group.Ack.Add(line.Acked.Sub(line.Sent))
-	c.group.MessageAck.Add(line.Acked.Sub(line.Sent))
+	c.group.Ack.Add(line.Acked.Sub(line.TimedFrom))
+	c.group.MessageAck.Add(line.Acked.Sub(line.TimedFrom))
 	if afterKill {
 		c.group.Recovered.Add(line.Acked.Sub(c.Kill.at))
 		c.Kill = nil
@@ -291,8 +291,8 @@ func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, turn Turn
 		return err
 	}
 	line.Delivered = got.at
-	c.group.Deliver.Add(line.Delivered.Sub(line.Sent))
-	c.group.Steps.add(max(line.Acked.Sub(line.Sent), line.Delivered.Sub(line.Sent)))
+	c.group.Deliver.Add(line.Delivered.Sub(line.TimedFrom))
+	c.group.Steps.add(max(line.Acked.Sub(line.TimedFrom), line.Delivered.Sub(line.TimedFrom)))
 	if _, err := c.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err
 	}
@@ -302,7 +302,7 @@ func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, turn Turn
 		}
 	}
 	if len(c.Watchers) > 0 {
-		c.group.Watched.Add(time.Since(line.Sent))
+		c.group.Watched.Add(time.Since(line.TimedFrom))
 	}
 	c.group.Messages.Add(1)
 	if c.group.Watch != nil {

@@ -13,7 +13,7 @@ type Message struct {
 	By        string    // customer or agent
 	From, To  string    // gateways of sender and receiver, when it was sent
 	Due       time.Time // by the schedule or the pace
-	Sent      time.Time // from which its times count: Due, unless a kill has made it come earlier
+	TimedFrom time.Time // the start of its latencies: Due, unless a kill has made the message come earlier
 	Acked     time.Time
 	AckedBy   string    // the gateway that answered: the sender may have reconnected and sent it again
 	Delivered time.Time // to the other side

@@ -131,8 +131,8 @@ func (c Chats) killLater(g *loadgen.Generator, into *measure.Latencies) (cancel 
 		t.Kill = k
 	}
 	g.Watch = func(m people.Message) {
-		if m.Acked.After(at) && m.Sent.Before(at.Add(time.Second)) {
-			into.Add(m.Acked.Sub(m.Sent))
+		if m.Acked.After(at) && m.TimedFrom.Before(at.Add(time.Second)) {
+			into.Add(m.Acked.Sub(m.TimedFrom))
 		}
 		if c.People.Watch != nil {
 			c.People.Watch(m)

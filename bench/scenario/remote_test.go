@@ -63,7 +63,7 @@ func TestChatsCountFromWhenAMessageWasDue(t *testing.T) {
 			first = m
 		}
 		if left--; left == 0 {
-			longest, whole = m.Acked.Sub(m.Sent), m.Acked.Sub(first.Acked)
+			longest, whole = m.Acked.Sub(m.TimedFrom), m.Acked.Sub(first.Acked)
 			close(stop)
 		}
 	}

@@ -111,7 +111,7 @@ func (k *customerLoad) watch(l people.Message) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.mu.lines = append(k.mu.lines, l)
-	k.mu.last[l.Talk] = l.Sent
+	k.mu.last[l.Talk] = l.TimedFrom
 }
 
 func (k *customerLoad) fault(words string) {
@@ -181,7 +181,7 @@ func (k *customerLoad) between(from, to time.Time) (all []people.Message) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, l := range k.mu.lines {
-		if l.Delivered.After(from) && l.Sent.Before(to) {
+		if l.Delivered.After(from) && l.TimedFrom.Before(to) {
 			all = append(all, l)
 		}
 	}

@@ -49,9 +49,9 @@ func gather(k *customerLoad, kind string, hits []hit) *gaps {
 			if l.From == away || l.To == away || !l.Acked.After(h.at) || !h.led[shardOf(l)] {
 				continue
 			}
-			g.ack = append(g.ack, l.Acked.Sub(l.Sent))
+			g.ack = append(g.ack, l.Acked.Sub(l.TimedFrom))
 			if l.From != l.To {
-				g.across = append(g.across, l.Delivered.Sub(l.Sent))
+				g.across = append(g.across, l.Delivered.Sub(l.TimedFrom))
 			}
 		}
 		g.during(k, h)
@@ -69,9 +69,9 @@ const cutAck = time.Second
 func (g *gaps) during(k *customerLoad, h hit) {
 	caught := time.Duration(0)
 	for _, l := range k.between(h.at, h.ended) {
-		g.all = append(g.all, l.Delivered.Sub(l.Sent))
+		g.all = append(g.all, l.Delivered.Sub(l.TimedFrom))
 		caught = max(caught, l.Delivered.Sub(h.ended))
-		if h.what == isolated && l.From == h.node.at.URL && l.Sent.After(h.at) {
+		if h.what == isolated && l.From == h.node.at.URL && l.TimedFrom.After(h.at) {
 			g.tried++
 		}
 		if h.what == isolated && l.AckedBy == h.node.at.URL && l.Acked.After(h.at.Add(cutAck)) && l.Acked.Before(h.ended) {
