@@ -1,1 +1,0 @@
-import{Li as e,Ri as t,f as i,h as r}from"./first-lzGNWJJh.js";import{n}from"./locales-C5LIKAFu.js";function a(){let a=e();r();let o=t(e=>e.queues!==null&&e.queues.length<i(e).length),s=a.session.customRole?.scope;return s===`own`?n(`youSeeOwn`):s===`team`?n(`youSeeTeam`):o?n(`whichYouSee`):null}export{a as t};

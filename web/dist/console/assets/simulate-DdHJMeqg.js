@@ -1,0 +1,1 @@
+import{A as e,En as t}from"./first-Bvhhl-iT.js";var n=2e3,r=3;async function i(i,a,o,s){for(let c=0;;)try{return await(await e(a,o,{Authorization:i.access.authorization()},s)).json()}catch(e){if(s.aborted||!(e instanceof t)||e.do!==`retry`||e.code!==`simulation_running`&&++c===r)throw e;await new Promise(t=>setTimeout(t,Math.max(e.retryAfter,n)))}}export{i as t};

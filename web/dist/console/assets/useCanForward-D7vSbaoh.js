@@ -1,0 +1,1 @@
+import{Ai as e,Fr as t,Li as n,Pr as r,Ri as i}from"./first-Bvhhl-iT.js";function a(a){let{id:o,role:s}=n().session.agent;return i(({current:n,rows:i,queues:c})=>{let l=i.get(a);return!l||l.deleted_at||n!==a||!e(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||t(l,o)||r(c,l)})}export{a as t};

@@ -1,0 +1,1 @@
+import{b as e,vn as t}from"./first-Bvhhl-iT.js";function n(n){let{value:r,error:i,refresh:a}=e(`card`,{contact:n});return{card:r??null,problem:i?t(i):``,missing:i?.code===`not_found`,again:a}}export{n as t};

@@ -1,1 +1,0 @@
-import{r}from"./rolldown-runtime-BLXQ4ufn.js";import{y as t}from"./vendor-DNMuEqad.js";import{Li as n}from"./first-lzGNWJJh.js";var e=r(t(),1);function i(r){let{subscriptions:t,conversations:i}=n();e.useEffect(()=>{if(r!==null)return t.subscribe(`view`,{conv:r},({value:t,error:n})=>{t?i.row(t.row):n?.code===`not_found`&&i.hide(r)}).close},[t,i,r])}export{i as t};

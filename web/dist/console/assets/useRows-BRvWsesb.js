@@ -1,1 +1,0 @@
-import{b as e}from"./first-lzGNWJJh.js";function t(t,n){return e(`list`,t&&{...t,count_limit:1},{...n,fields:[`rows`]})}export{t};

@@ -1,0 +1,1 @@
+import{b as e}from"./first-Bvhhl-iT.js";function t(t,n){return e(`list`,t&&{...t,count_limit:1},{...n,fields:[`rows`]})}export{t};

@@ -1,0 +1,1 @@
+import{Ri as e}from"./first-Bvhhl-iT.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,1 +1,0 @@
-import{Ri as e}from"./first-lzGNWJJh.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
