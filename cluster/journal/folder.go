@@ -103,7 +103,7 @@ func prepare(fs vfs.FS, dir string) (marked bool, err error) {
 	if err := checkCondemned(fs, dir); err != nil {
 		return false, err
 	}
-	if err := checkOutdated(fs, dir); err != nil {
+	if err := CheckOutdated(fs, dir); err != nil {
 		return false, err
 	}
 	marked = slices.Contains(names, markerName)

@@ -20,8 +20,8 @@ func (s *Store) MarkOutdated(text string) error {
 	return writeFile(s.fs, s.opts.Dir, outdatedName, text+"\n")
 }
 
-// checkOutdated returns ErrOutdated if the folder has the mark.
-func checkOutdated(fs vfs.FS, dir string) error {
+// CheckOutdated returns ErrOutdated if the folder has the mark.
+func CheckOutdated(fs vfs.FS, dir string) error {
 	text, found, err := readMark(fs, dir, outdatedName)
 	if !found {
 		return err

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net"
 	"net/netip"
@@ -16,6 +17,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/cluster/journal"
 	"parley/engine/id"
 	"parley/node/config"
 	"parley/node/datadir"
@@ -53,7 +57,7 @@ func Examine(ctx context.Context, c config.Config, now func() time.Time) []Findi
 		findings = append(findings, examineSpace(dir, c.Limits.DiskReserve), examineSync(dir, now))
 	}
 	services, err := askServices(ctx, c)
-	running := err == nil
+	running := err == nil || isLive(ctx, c)
 	findings = append(findings,
 		examinePort(running, "port", "--port", c.Bind, c.Port, "tcp"),
 		examinePort(running, "ops-port", "--ops-port", c.OpsBind, c.OpsPort, "tcp"),
@@ -67,7 +71,7 @@ func Examine(ctx context.Context, c config.Config, now func() time.Time) []Findi
 		examineBackups(c),
 	)
 	findings = append(findings, examineNetwork(ctx, c, services)...)
-	if empty, _ := datadir.Empty(c.Data); !running && !empty && folder.Status == OK {
+	if empty, _ := datadir.Empty(c.Data); err != nil && !empty && folder.Status == OK {
 		findings = append(findings, Finding{Name: "services", Status: Warn, Detail: "the mail servers, webhooks and other services of the centre were not tried", Hint: err.Error()})
 	}
 	return findings
@@ -93,6 +97,9 @@ func examineFolder(data string) (string, Finding) {
 		}
 		f.Detail = data + " does not exist yet and will be created"
 		dir = filepath.Dir(dir)
+	}
+	if err := journal.CheckOutdated(vfs.Default, data); err != nil {
+		return dir, Finding{Name: "data", Status: Fail, Detail: err.Error()} // the error includes the remedy
 	}
 	probeFile, err := os.CreateTemp(dir, "write-probe-")
 	if err != nil {
@@ -169,13 +176,9 @@ func examineNodes(ctx context.Context, c config.Config) Finding {
 			doors = append(doors, net.JoinHostPort(host, strconv.Itoa(c.Peers.LinkPort)))
 		}
 		for _, door := range doors {
-			d := net.Dialer{Timeout: reachWithin}
-			conn, err := d.DialContext(ctx, "tcp", door)
-			if err != nil {
+			if !answers(ctx, door) {
 				silent = append(silent, door)
-				continue
 			}
-			_ = conn.Close()
 		}
 	}
 	if len(silent) > 0 {
@@ -183,6 +186,22 @@ func examineNodes(ctx context.Context, c config.Config) Finding {
 			Hint: "check that these nodes run, and that firewalls between nodes allow the gossip port (TCP and UDP) and the link port (TCP)"}
 	}
 	return Finding{Name: "nodes", Status: OK, Detail: fmt.Sprintf("all %d other known nodes answer", len(known))}
+}
+
+// answers reports whether a process serves a port. The kernel also accepts connections for a process that is frozen,
+// so the process has to end a connection on which nothing is sent.
+func answers(ctx context.Context, address string) bool {
+	dialer := net.Dialer{Timeout: reachWithin}
+	conn, err := dialer.DialContext(ctx, "tcp", address)
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+	timer := time.AfterFunc(reachWithin, func() { _ = conn.Close() })
+	defer timer.Stop()
+	_ = conn.(*net.TCPConn).CloseWrite() // if that fails, so does the read
+	_, err = io.Copy(io.Discard, conn)
+	return !errors.Is(err, net.ErrClosed)
 }
 
 // examineKeys checks this node's certificate.

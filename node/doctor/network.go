@@ -36,6 +36,12 @@ func askServices(ctx context.Context, c config.Config) (all []admin.Service, _ e
 	return all, err
 }
 
+// isLive reports whether a node runs on the data folder, even if it does not serve yet.
+func isLive(ctx context.Context, c config.Config) bool {
+	node, err := datadir.ReadOperator(c.Data)
+	return err == nil && admin.Client{Addr: node.Ops}.Call(ctx, http.MethodGet, "/livez", nil, nil) == nil
+}
+
 // examineNetwork tries the proxy, the buckets and the services. It uses the given settings, and not those of the running node, so that
 // new ones can be tried before a restart. A server that fails is a warning, because a node runs without it.
 func examineNetwork(ctx context.Context, c config.Config, services []admin.Service) []Finding {
