@@ -32,7 +32,7 @@ const (
 // options say what is measured.
 type options struct {
 	origin
-	parts  string // all, capacity, peers or none
+	parts  string // all, capacity, details, peers or none
 	agents string // the steps of the search; empty means the default
 	quick  bool
 }
@@ -41,7 +41,7 @@ func main() {
 	o := options{Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}
 	program := flag.String("parley", "bin/parley", "The program to measure.")
 	flag.StringVar(&o.Commit, "commit", "unknown", "The commit from which it was built.")
-	flag.StringVar(&o.parts, "measure", "all", "What to measure: all, capacity, peers, or none to only write the pages.")
+	flag.StringVar(&o.parts, "measure", "all", "What to measure: all, capacity, details, peers, or none to only write the pages.")
 	flag.StringVar(&o.agents, "agents", "", "The steps of the search for the capacity. Default: "+defaultSteps+".")
 	flag.BoolVar(&o.quick, "quick", false, "Measure tiny sizes, to try this command.")
 	flag.Parse()
@@ -68,8 +68,8 @@ func run(program string, o options) error {
 
 // publish measures what o asks for, and writes it together with the stored figures of the other parts.
 func publish(ctx context.Context, o options, run runFunc) error {
-	if !slices.Contains([]string{"all", "capacity", "peers", "none"}, o.parts) {
-		return errors.New("--measure must be all, capacity, peers or none")
+	if !slices.Contains([]string{"all", "capacity", "details", "peers", "none"}, o.parts) {
+		return errors.New("--measure must be all, capacity, details, peers or none")
 	}
 	steps := defaultSteps
 	if o.quick {
@@ -98,7 +98,7 @@ func publish(ctx context.Context, o options, run runFunc) error {
 			faults = append(faults, errors.New("no step has passed"))
 		}
 	}
-	if o.parts == "all" && ctx.Err() == nil {
+	if (o.parts == "all" || o.parts == "details") && ctx.Err() == nil {
 		d := measureDetails(o.origin, o.quick, run)
 		if ctx.Err() == nil {
 			r.Details = d
