@@ -13,8 +13,7 @@ import (
 )
 
 // budgetFiles divides Options.OpenFiles between the clients and the node. It lowers limits.connections to what fits,
-// and returns the limit of the port for clients. That limit is higher by half of the node's share, so that pages,
-// REST and the probes are answered while the gateway refuses further WebSockets.
+// and returns the limit of the port for clients.
 func (n *Node) budgetFiles(r prometheus.Registerer) listen.FileLimit {
 	refused := prometheus.NewCounter(prometheus.CounterOpts{
 		Name: "parley_listener_refused_total",
@@ -25,8 +24,7 @@ func (n *Node) budgetFiles(r prometheus.Registerer) listen.FileLimit {
 	if limit == 0 {
 		return listen.FileLimit{}
 	}
-	kept := probe.KeptFiles(limit)
-	fit := limit - kept
+	fit := limit - probe.KeptFiles(limit)
 	if fit < n.conf.Limits.Connections {
 		warning := fmt.Sprintf("the limit of %d open files is too low, so the node accepts only %d connections. "+
 			"Raise it to %d (ulimit -n, LimitNOFILE=), or lower limits.connections",
@@ -36,13 +34,22 @@ func (n *Node) budgetFiles(r prometheus.Registerer) listen.FileLimit {
 		n.conf.Limits.Connections = fit
 	}
 	logging := &rate.Sometimes{Interval: 10 * time.Second}
-	return listen.FileLimit{Below: limit - kept/2, Refused: func() {
+	return listen.FileLimit{Below: limit - n.opts.reservedFiles(), Refused: func() {
 		refused.Inc()
 		logging.Do(func() { n.log.Warn("connections are refused because too few files can be opened", "limit", limit) })
 	}}
 }
 
-// databaseFiles returns how many files the database of the log may keep open; 0: its default.
+// reservedFiles returns how many of the highest descriptors no client gets. Where the limit is tight, the node lends up
+// to half of its share to clients, so that pages, REST and the probes are answered while the gateway is full.
+func (o *Options) reservedFiles() int {
+	kept := probe.KeptFiles(o.OpenFiles)
+	beyondConnections := o.OpenFiles - o.Config.Limits.Connections
+	return min(kept, max(kept/2, beyondConnections-kept/2))
+}
+
+// databaseFiles returns how many files the database of the log may keep open; 0: its default. They must fit into the
+// reserved descriptors, because clients can take each lower one as soon as the database closes its file.
 func (o *Options) databaseFiles() int {
-	return probe.KeptFiles(o.OpenFiles) * journal.OpenFiles / probe.NodeFiles
+	return o.reservedFiles() * journal.OpenFiles / probe.NodeFiles
 }
