@@ -64,7 +64,7 @@ func (n *Node) clientLoad() clientshare.Load {
 		Run: self.Run, URL: self.Client, Clients: n.app.Gateway.Connections(), Overloaded: n.admission.Overloaded(),
 	}
 	bypassesProxy := n.conf.Proxies != "" && n.conf.PublicURL == "" // URL is then the node's own address
-	if n.conf.Peers.RebalanceClients && !bypassesProxy {
+	if n.conf.Peers.RebalanceClients && !bypassesProxy && !n.peers.leaseLapsed() {
 		load.Capacity = n.conf.Limits.Connections
 	}
 	return load

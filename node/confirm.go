@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"parley/cluster/replica"
 	"parley/gateway/protocol"
 	"parley/node/configlease"
@@ -16,6 +18,33 @@ import (
 // newConfigLease returns the lease without which this node of a cluster refuses callers.
 func (n *Node) newConfigLease() *configlease.Lease {
 	return configlease.New(configlease.Options{Confirm: n.confirmConfig, Changed: n.applyConfigLease, Now: n.opts.Now})
+}
+
+// leaseLapsed reports whether this node refuses callers because it cannot confirm its configuration.
+func (p *peers) leaseLapsed() bool {
+	lease := p.lease.Load()
+	return lease != nil && lease.Lapsed()
+}
+
+// reportConfigLease shows a lapsed lease in the status and in the metrics. Both could look healthy otherwise, because
+// the node keeps its state in the gossip, and goes on leading its shards.
+func (n *Node) reportConfigLease(r prometheus.Registerer) {
+	n.checks.Note("unconfirmed", func() string {
+		if !n.peers.leaseLapsed() {
+			return ""
+		}
+		return "callers are refused, because the leader of shard 0 does not confirm the configuration. " +
+			"Start the nodes that are gone, or repair the network"
+	})
+	r.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "parley_node_unconfirmed",
+		Help: "1 while this node refuses callers because the leader of shard 0 does not confirm its configuration.",
+	}, func() float64 {
+		if n.peers.leaseLapsed() {
+			return 1
+		}
+		return 0
+	}))
 }
 
 // confirmConfig waits until this node has every change of the configuration that was acknowledged before the call.

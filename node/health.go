@@ -36,8 +36,10 @@ func (n *Node) watchHealth(registry *ops.Registry) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { p.health.Run(ctx) })
-	p.lease.Store(n.newConfigLease())
-	running.Go(func() { p.lease.Load().Run(ctx) })
+	lease := n.newConfigLease()
+	p.lease.Store(lease)
+	running.Go(func() { lease.Run(ctx) })
+	n.reportConfigLease(registry)
 	monitor := selfcheck.New(selfcheck.Options{Metrics: registry, Note: n.checks.Note, Now: n.opts.Now, Logger: n.log})
 	running.Go(func() { monitor.Run(ctx) })
 	running.Go(func() { n.watchDataFolder(ctx) })

@@ -16,8 +16,8 @@ const refusedLook = time.Second
 // led reports whether this node takes part in a cluster: one of its own replicas has a leader, and its lease has not
 // lapsed.
 func (p *peers) led() bool {
-	host, lease := p.host.Load(), p.lease.Load()
-	return host != nil && (lease == nil || !lease.Lapsed()) && hasLedReplica(host)
+	host := p.host.Load()
+	return host != nil && !p.leaseLapsed() && hasLedReplica(host)
 }
 
 // abandoned ends the process of a node when the rest of its cluster was recovered, or has replaced its keys, without it.

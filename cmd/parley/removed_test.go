@@ -85,6 +85,10 @@ func TestANodeThatIsCutOffRefusesCallers(t *testing.T) {
 		}
 		return false
 	})
+	status := string(runProgram(t, "parley", "cluster", "status", "--ops", alone.ops()))
+	if !strings.Contains(status, "(unconfirmed on "+name+")") {
+		t.Errorf("the status is\n%s", status)
+	}
 	runProgram(t, "parley", "cluster", "drain", name, "--undo", "--ops", alone.ops())
 	if alone.ready(t) || !answers(protocol.Busy)() {
 		t.Error("drain --undo has ended the refusal")
