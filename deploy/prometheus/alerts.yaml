@@ -42,10 +42,12 @@ groups:
             / (max by (cluster, namespace, job) (parley_cluster_shards)
               or 128 * group by (cluster, namespace, job) (parley_replica_leaders)), 0)
       # The share of the centre that is not available is the worse of the two, because the probe uses only one shard.
-      # If no node answers and no probe runs, there is no evidence of any leader.
+      # If no node answers and no probe runs, there is no evidence of any leader. While all nodes refuse callers, as
+      # they do without a leader of shard 0, the leaders of the other shards serve nobody.
       - record: parley:unavailable:ratio
         expr: >-
-          parley:probe_failed:ratio2m > parley:leaderless:ratio
+          min by (cluster, namespace, job) (parley_node_unconfirmed) == 1
+          or parley:probe_failed:ratio2m > parley:leaderless:ratio
           or parley:leaderless:ratio
           or parley:probe_failed:ratio2m
           or group by (cluster, namespace, job) (parley:targets:count)
@@ -409,9 +411,9 @@ groups:
           max by (cluster, namespace, job, kind) (parley_problems{
             kind!~"upgrade|keys|node|redundancy|leaders|elections|space|latency|shedding|cpu|sync|memory|replica-lag|comparison",
             kind!~"quarantine|effects|outgoing|webhooks|mail|channels|index-lag|backup|backups|attachments|certificate",
-            kind!~"failures|late-acks"
+            kind!~"failures|late-acks|unconfirmed"
           }) > 0
-          or max by (cluster, namespace, job, kind) (parley_problems{kind=~"node|redundancy"}) > 0
+          or max by (cluster, namespace, job, kind) (parley_problems{kind=~"node|redundancy|unconfirmed"}) > 0
           unless on (cluster, namespace, job) (
             up{job="parley"} == 0 or parley_node_degraded == 1 or ALERTS{alertname=~"ParleyNodeDown|ParleyReplicaBehind"})
         for: 45s

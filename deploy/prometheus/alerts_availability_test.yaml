@@ -169,6 +169,26 @@ tests:
     promql_expr_test:
       - {expr: 'parley:unavailable:ratio + 0', eval_time: 4m, exp_samples: [{labels: '{job="parley"}', value: 0.5}]}
       - {expr: 'parley:unavailable:ratio + 0', eval_time: 9m, exp_samples: [{labels: '{job="parley"}', value: 0}]}
+  - name: only shard 0 has no leader, and first one node refuses callers and then both
+    interval: 15s
+    input_series:
+      - {series: 'parley_replica_leaders{job="parley", instance="a"}', values: "9x8"}
+      - {series: 'parley_cluster_shards{job="parley", instance="a"}', values: "10x8"}
+      - {series: 'parley_node_unconfirmed{job="parley", instance="a"}', values: "1x8"}
+      - {series: 'parley_node_unconfirmed{job="parley", instance="b"}', values: "0x4 1x3"}
+    promql_expr_test:
+      - {expr: 'round(100 * parley:unavailable:ratio)', eval_time: 1m, exp_samples: [{labels: '{job="parley"}', value: 10}]}
+      - {expr: 'round(100 * parley:unavailable:ratio)', eval_time: 2m, exp_samples: [{labels: '{job="parley"}', value: 100}]}
+  - name: a node refuses callers while all nodes answer, and then because another one is down
+    interval: 15s
+    input_series:
+      - {series: 'parley_problems{job="parley", instance="a", kind="unconfirmed"}', values: "1x12"}
+      - {series: 'up{job="parley", instance="b"}', values: "1x6 0x5"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="ParleyNeedsAttention", alertstate="firing"})
+        eval_time: 1m
+        exp_samples: [{labels: '{}', value: 1}]
+      - {expr: 'ALERTS{alertname="ParleyNeedsAttention"}', eval_time: 3m, exp_samples: []}
   - name: the nodes of production and staging have the same name, and each has its own faults
     interval: 15s
     input_series:
