@@ -347,3 +347,29 @@ func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
 	s.found(saysForeign)
 	a.await("/readyz", saysReady)
 }
+
+// A script or a service manager that parley does not know repeats --join "" after the loss of the disk.
+func TestAnEmptyJoinCreatesOneCentre(t *testing.T) {
+	s := newBackedUpSite(t, "a")
+	s.backups = ""
+	a := s.nodes[0]
+	s.startAll(saysReady, "--join", "")
+	a.awaitLog("parley serves")
+	a.lose()
+	s.startAll(saysNoInit, "--join", "")
+	a.awaitLog("has had a centre before")
+	a.expectUnreadyForClients()
+	a.stop()
+
+	// A centre that has no mark, as one of an earlier release, gets it at its next start.
+	s.startAll(saysReady, "--join", "", "--new-centre")
+	a.awaitLog("parley serves")
+	a.stop()
+	do(t, os.Remove(a.data+"-created"))
+	s.startAll(saysReady, "--join", "")
+	a.awaitLog("parley serves")
+	a.lose()
+	s.startAll(saysNoInit, "--join", "")
+	runProgram(t, "parley", "init", "--data", a.data)
+	a.await("/readyz", saysReady)
+}

@@ -10,13 +10,12 @@ import (
 	"time"
 
 	"github.com/alecthomas/kong"
-	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/cluster/journal"
 	"parley/demo"
 	"parley/demo/server"
 	"parley/node"
 	"parley/node/config"
+	"parley/node/datadir"
 	"parley/node/listen"
 )
 
@@ -24,16 +23,18 @@ import (
 type serveCmd struct {
 	config.Flags
 	Config    string  `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Join      *string `help:"For an empty data folder: the address of a node (or several, separated by commas) joins its cluster. \"\" on the command line creates a new centre. With an empty variable, and as a service, the node waits for parley init instead." placeholder:"HOST" env:"PARLEY_JOIN"`
+	Join      *string `help:"For an empty data folder: the address of a node (or several, separated by commas) joins its cluster. \"\" on the command line creates a new centre, once for each folder. After that, with an empty variable, and as a service, the node waits for parley init instead." placeholder:"HOST" env:"PARLEY_JOIN"`
 	Expect    int     `help:"Number of the first nodes of a cluster that all start with the same arguments. --join names each of them. A node without data joins their cluster, or waits until parley init has created it." placeholder:"N" env:"PARLEY_EXPECT"`
 	Discover  string  `help:"With --expect: a host name that has the addresses of all nodes, also of those that --join does not name. No cluster is created while one of them belongs to one." placeholder:"HOST" env:"PARLEY_DISCOVER"`
-	NewCentre bool    `help:"Allow an empty centre although backup.to has backups that were made with the keys of this node. Give it for one start only." env:"PARLEY_NEW_CENTRE"`
+	NewCentre bool    `help:"Allow an empty centre although there are backups, or the data folder has had a centre. Give it for one start only." env:"PARLEY_NEW_CENTRE"`
 	Demo      bool    `hidden:"" help:"Seed the demo's contact centre, and print sign-in links; for parley demo --nodes."`
 	JSON      bool    `name:"json" help:"Print the addresses as one JSON object."`
 
 	DemoMailPort   int    `hidden:"" help:"With --demo: the port of the demo's mail server."`
 	DemoMailSecret string `hidden:"" help:"With --demo: the secret with which that server delivers e-mails."`
 	DemoCluster    string `hidden:"" help:"With --demo: the address of the process that has the start page."`
+
+	marks *datadir.CreationMarks // of the data folder; nil: the command line does not ask for a centre
 }
 
 // serveOutput is the output of serve --json when the node serves.
@@ -75,10 +76,13 @@ func (c *serveCmd) Run(ctx context.Context, s streams, commandLine *kong.Context
 	}
 	o.Clustered, o.Join, o.Expect, o.Discover = true, c.seeds(), c.Expect > 0, c.Discover
 	o.NewCentre, o.ConfigFile = c.NewCentre, c.Config
-	o.AwaitInit = !c.createsCentre(commandLine)
-	if hasData, _ := journal.Exists(vfs.Default, conf.Data); hasData && !o.AwaitInit {
-		o.Logger.Warn(`leave out --join "": this centre exists, and after the loss of its data folder ` +
-			"the same command would create another one")
+	o.AwaitInit = true
+	if c.asksForCentre(commandLine) {
+		creates, err := c.createsCentre(conf.Data, o.Logger)
+		if err != nil {
+			return err
+		}
+		o.AwaitInit = !creates
 	}
 	stopTraces := startTraces(&o)
 	defer stopTraces()
@@ -113,6 +117,7 @@ func (c *serveCmd) run(ctx context.Context, s streams, o node.Options) (_ node.D
 	if err != nil {
 		return o.Drain, err
 	}
+	c.recordCentre(o.Logger)
 	serving, stop := context.WithCancelCause(ctx)
 	var watching sync.WaitGroup
 	watching.Go(func() {

@@ -3,13 +3,16 @@ package main
 import (
 	"errors"
 	"fmt"
+	"log/slog"
 	"os"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/alecthomas/kong"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/cluster/journal"
 	"parley/node/datadir"
 )
 
@@ -54,14 +57,48 @@ func (c *serveCmd) mayStart(dir string) error {
   --join HOST  to join the cluster of the node HOST`, dir)
 }
 
-// createsCentre reports whether this start is itself the explicit step that creates a centre: the command line has
-// --join "". A variable does not count, and nor does the command line of a service, because both are still there
-// after the loss of a disk.
-func (c *serveCmd) createsCentre(commandLine *kong.Context) bool {
+// asksForCentre reports whether the command line has --join "". A variable does not count, and nor does the command
+// line of a known service, because both are still there after the loss of a whole machine.
+func (c *serveCmd) asksForCentre(commandLine *kong.Context) bool {
 	typed := slices.ContainsFunc(commandLine.Path, func(p *kong.Path) bool {
 		return p.Flag != nil && p.Flag.Name == "join"
 	})
 	return typed && *c.Join == "" && !runsAsService()
+}
+
+// createsCentre reports whether a start with --join "" is itself the explicit step that creates a centre. Any script
+// may repeat that argument, so it counts only once for a data folder.
+func (c *serveCmd) createsCentre(dir string, log *slog.Logger) (bool, error) {
+	if c.Demo { // its parent decides, and its data may be removed at any time
+		return true, nil
+	}
+	marks, err := datadir.MarksOf(dir)
+	if err != nil {
+		return false, err
+	}
+	c.marks = &marks
+	if hasData, _ := journal.Exists(vfs.Default, dir); hasData {
+		log.Warn(`leave out --join "": it is only for the first start, and this centre exists`)
+		return false, nil
+	}
+	if c.NewCentre {
+		return true, nil
+	}
+	if err := marks.CheckFirst(); err != nil {
+		log.Warn(`--join "" creates no centre: restore a backup, or run parley init for an empty one`, "reason", err)
+		return false, nil
+	}
+	return true, nil
+}
+
+// recordCentre keeps --join "" from creating another centre in the data folder of a node that has started.
+func (c *serveCmd) recordCentre(log *slog.Logger) {
+	if c.marks == nil {
+		return
+	}
+	if err := c.marks.Write(); err != nil {
+		log.Warn("the existence of this centre cannot be recorded outside of its data folder", "err", err)
+	}
 }
 
 // runsAsService reports whether systemd has started this process, or whether it is the main process of a container.
