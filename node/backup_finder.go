@@ -24,19 +24,18 @@ func (n *Node) backupLocation() string {
 	return n.conf.Backup.Destination()
 }
 
-// backupFinder searches backupLocation. A call to a network file system may never return, so the finder does not
+// backupFinder searches for backups. A call to a network file system may never return, so the finder does not
 // wait for a search that is late, and begins no other before that one has ended.
 type backupFinder struct {
 	node      *Node
 	searching atomic.Bool
 }
 
-// find runs a search, and returns the name that it has found.
+// find runs a search in a location, which may be empty, and returns the name that it has found.
 func (f *backupFinder) find(
-	ctx context.Context, search func(context.Context, backup.Destination) (string, error),
+	ctx context.Context, location string, search func(context.Context, backup.Destination) (string, error),
 ) (string, error) {
 	n := f.node
-	location := n.backupLocation()
 	if location == "" {
 		return "", nil
 	}

@@ -88,7 +88,7 @@ func (n *Node) searchForeignBackups(ctx context.Context, finder *backupFinder) (
 		own = append(own, strings.TrimSuffix(b.Name, ".part"))
 		backedUp = backedUp || !b.Log && admin.BackupRecord{Name: b.Name}.Finished()
 	}
-	found, err := finder.find(ctx, func(ctx context.Context, d backup.Destination) (string, error) {
+	found, err := finder.find(ctx, n.backupLocation(), func(ctx context.Context, d backup.Destination) (string, error) {
 		return backup.NewestBefore(ctx, d, created, own)
 	})
 	place := "backup.to"

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -18,7 +19,7 @@ import (
 )
 
 const (
-	// recheckBackups is how often a node without a centre looks into backup.to.
+	// recheckBackups is how often a node without a centre looks for backups.
 	recheckBackups = 5 * time.Second
 	// recheckInit is how often a node that is alone looks whether it may create a centre.
 	recheckInit = 200 * time.Millisecond
@@ -66,17 +67,27 @@ func (s *initState) setStatus(status admin.InitStatus) {
 // foundingGuard keeps a node without data from creating an empty centre in place of one that was lost.
 // The node writes only the operator's key meanwhile, so parley restore accepts the data folder. See DESIGN.md.
 type foundingGuard struct {
-	node       *Node
-	keys       keystore.Keys
+	node   *Node
+	keys   keystore.Keys
+	places []*backupPlace
+	next   time.Time // of the next search
+	remind rate.Sometimes
+}
+
+// backupPlace is a location in which a lost centre may have left backups.
+type backupPlace struct {
+	location   string
 	finder     backupFinder
-	found      string    // the newest backup that was made with the keys
-	unreadable error     // of the last search
-	next       time.Time // of the next search
-	remind     rate.Sometimes
+	found      string // the newest backup there
+	unreadable error  // of the last search
 }
 
 func (n *Node) newFoundingGuard(k keystore.Keys) *foundingGuard {
-	return &foundingGuard{node: n, keys: k, finder: backupFinder{node: n}, remind: rate.Sometimes{Interval: time.Minute}}
+	g := &foundingGuard{node: n, keys: k, remind: rate.Sometimes{Interval: time.Minute}}
+	for _, location := range []string{n.conf.Backup.Destination(), n.conf.LocalBackups()} {
+		g.places = append(g.places, &backupPlace{location: location, finder: backupFinder{node: n}})
+	}
+	return g
 }
 
 // check returns the reason why the node must not create a centre now, or nil. It logs the reason from time to time.
@@ -115,35 +126,51 @@ func (g *foundingGuard) objection(ctx context.Context) error {
 	return nil
 }
 
+// search looks for the backups of any cluster, because the keys of a single node are lost with its data folder.
 func (g *foundingGuard) search(ctx context.Context) {
-	found, err := g.finder.find(ctx, func(ctx context.Context, d backup.Destination) (string, error) {
-		return backup.NewestOf(ctx, d, g.keys.Identity.Cluster())
-	})
-	g.next = g.node.opts.Now().Add(recheckBackups)
-	g.unreadable = err
-	if err == nil { // a store that fails after it has shown backups releases no node
-		g.found = found
+	for _, p := range g.places {
+		found, err := p.finder.find(ctx, p.location, backup.Newest)
+		p.unreadable = err
+		if err == nil { // a store that fails after it has shown backups releases no node
+			p.found = found
+		}
 	}
+	g.next = g.node.opts.Now().Add(recheckBackups)
 }
 
-// refusal returns an error with the remedy if backup.to has backups that were made with the keys of the node.
+// refusal returns an error with the remedy if the last search has found backups.
 func (g *foundingGuard) refusal() error {
-	if g.found == "" {
+	i := slices.IndexFunc(g.places, func(p *backupPlace) bool { return p.found != "" })
+	if i < 0 {
 		return nil
 	}
-	conf := g.node.conf
-	command := fmt.Sprintf("parley restore %s --until latest --data %s --name %s --keys NEW_KEYS",
-		g.node.backupLocation(), conf.Data, g.keys.Identity.Name())
+	place, conf := g.places[i], g.node.conf
+	first := "stop this node, and run"
+	command := fmt.Sprintf("parley restore %s --until latest --data %s --name %s",
+		place.location, conf.Data, g.keys.Identity.Name())
+	if conf.Peers.Keys != "" {
+		first = "stop all nodes, make NEW_KEYS with parley cluster init-keys, and run on one node"
+		command += " --keys NEW_KEYS"
+	}
 	if g.node.opts.ConfigFile != "" {
 		command += " --config " + g.node.opts.ConfigFile
 	}
 	if conf.Backup.Encrypted() {
 		command += " --identity PRIVATE_KEY"
 	}
-	return fmt.Errorf("it has no data and creates no empty centre, because there are backups that were made "+
-		"with the keys of this node, such as %s. To get the centre back, stop all nodes, make NEW_KEYS with "+
-		"parley cluster init-keys, and run on one node: %s (see \"After the loss of all data\" in the manual). "+
-		"To begin an empty centre instead, run parley init --new-centre", g.found, command)
+	return fmt.Errorf("it has no data and creates no empty centre, because %s has backups, such as %s. "+
+		"To get that centre back, %s: %s (see \"After the loss of all data\" in the manual). "+
+		"To begin an empty centre instead, run parley init --new-centre", place.location, place.found, first, command)
+}
+
+// unchecked returns a warning if a place could not be searched, or "".
+func (g *foundingGuard) unchecked() string {
+	for _, p := range g.places {
+		if p.unreadable != nil {
+			return fmt.Sprintf("%s cannot be read, so it may have the backups of a lost centre: %v", p.location, p.unreadable)
+		}
+	}
+	return ""
 }
 
 // listen lets parley init reach the node. Errors: journal.ErrForeign, and those of the file system.
@@ -167,10 +194,14 @@ func (g *foundingGuard) tell(reason error) {
 func (g *foundingGuard) end(creates bool) {
 	n := g.node
 	n.starting("it creates its data folder")
-	n.init.setStatus(admin.InitStatus{Created: creates})
-	if creates && g.unreadable != nil {
-		n.log.Warn("backup.to cannot be read, so the centre is created without a check for backups", "err", g.unreadable)
+	status := admin.InitStatus{Created: creates}
+	if creates {
+		status.Warning = g.unchecked()
 	}
+	if status.Warning != "" {
+		n.log.Warn("the centre is created without a check for backups", "reason", status.Warning)
+	}
+	n.init.setStatus(status)
 }
 
 // await waits until a node that is alone may create a centre. Errors: those of listen and of ctx.

@@ -40,7 +40,7 @@ type Options struct {
 	Discover string // as in member.Expected
 	// AwaitInit keeps a node without data from creating a centre until parley init asks for one.
 	AwaitInit bool
-	// NewCentre lets the node create a centre although backup.to has backups that were made with its keys.
+	// NewCentre lets the node create a centre although it finds backups.
 	NewCentre bool
 	// Drain is the DrainOrder of the previous node of this process, if no operator has asked for the restart.
 	Drain DrainOrder

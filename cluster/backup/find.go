@@ -7,15 +7,12 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"parley/engine/id"
 )
 
-// NewestOf returns the name of the newest finished backup that was made with the keys of a cluster, or ""
-// if the destination has none. Errors: those of the destination.
-func NewestOf(ctx context.Context, d Destination, cluster id.ID) (string, error) {
-	ofCluster := func(name string, _ time.Time) bool { return isNameOf(name, cluster.String()) }
-	return newestFinished(ctx, d, ofCluster, func(*Manifest) bool { return true })
+// Newest returns the name of the newest finished backup of any cluster, or "" if the destination has none.
+// Errors: those of the destination.
+func Newest(ctx context.Context, d Destination) (string, error) {
+	return newestFinished(ctx, d, func(string, time.Time) bool { return true }, func(*Manifest) bool { return true })
 }
 
 // NewestBefore returns the name of the newest backup that was finished before a time, or "" if the

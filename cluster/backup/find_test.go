@@ -5,23 +5,21 @@ import (
 	"time"
 )
 
-func TestNewestOfTellsClustersApart(t *testing.T) {
+func TestNewestFindsFinishedBackupsOfAnyCluster(t *testing.T) {
 	ours, theirs := newLoggedCentre(t, nil), newLoggedCentre(t, nil)
 	theirs.d = ours.d
 	expect := func(want string) {
 		t.Helper()
-		if got, err := NewestOf(t.Context(), ours.d, ours.s.ClusterID()); got != want || err != nil {
+		if got, err := Newest(t.Context(), ours.d); got != want || err != nil {
 			t.Errorf("found %q, %v; want %q", got, err, want)
 		}
 	}
-	expect("") // the folder is missing
-	theirs.backUp(1, false)
+	expect("")                                              // the folder is missing
 	ours.remove(ours.backUp(2, false) + "/" + manifestName) // as if it had been interrupted
 	expect("")
 
-	ours.backUp(3, false)
+	expect(theirs.backUp(3, false))
 	newest := ours.backUp(4, true)
-	theirs.backUp(5, false)
 	expect(newest)
 	ours.damage(newest + "/" + manifestName)
 	expect(newest)

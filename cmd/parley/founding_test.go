@@ -335,7 +335,12 @@ func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
 	away := s.backups + ".away"
 	do(t, os.Rename(s.backups, away))
 	do(t, os.WriteFile(s.backups, nil, 0o600))
-	s.found(`^\[!\] backups: backup.to cannot be read`)
+	s.startAll(saysNoInit)
+	out, err := exec.CommandContext(t.Context(), "parley", "init", "--data", a.data).CombinedOutput()
+	if err != nil || !strings.Contains(string(out), "Warning: "+s.backups+" cannot be read") {
+		t.Errorf("parley init ends with %v: %s", err, out)
+	}
+	a.await("/readyz?verbose", `^\[!\] backups: backup.to cannot be read`)
 	a.await("/metrics", `^parley_backup_foreign 1`)
 	do(t, os.Remove(s.backups))
 	do(t, os.Rename(away, s.backups))
@@ -344,8 +349,31 @@ func TestANewCentreBesideOlderBackupsWarns(t *testing.T) {
 
 	// With the keys of another cluster.
 	s.makeKeys("other-keys")
-	s.found(saysForeign)
+	s.startAll(saysHeld)
+	a.refusesInit("parley restore " + s.backups)
+	a.stop()
+	s.found(saysForeign, "--new-centre")
 	a.await("/readyz", saysReady)
+}
+
+// The keys of a single node are in its data folder, and its backups are beside the folder.
+func TestLocalBackupsHoldANodeThatHasLostItsKeys(t *testing.T) {
+	s := newBackedUpSite(t, "a")
+	a := s.nodes[0]
+	s.keys, s.backups = "", ""
+	s.found(saysReady)
+	local := a.data + "-backups"
+	runProgram(t, "parley", "backup", "create", "--incremental", "--to", local, "--ops", siteHost+":"+a.ops, "--data", a.data)
+	a.lose()
+
+	restore := []string{"restore", local, "--until", "latest", "--data", a.data, "--name", a.name}
+	for _, s.backups = range []string{"", filepath.Join(s.dir, "new-destination")} {
+		s.startAll(saysHeld)
+		a.refusesInit("parley " + strings.Join(restore, " ") + " (see")
+		a.stop()
+	}
+	runProgram(t, "parley", restore...)
+	s.startAll(saysReady)
 }
 
 // A script or a service manager that parley does not know repeats --join "" after the loss of the disk.

@@ -26,7 +26,7 @@ const (
 // initCmd is `parley init`.
 type initCmd struct {
 	folderClient
-	NewCentre bool          `help:"Create an empty centre although backup.to has backups that were made with the keys of the node."`
+	NewCentre bool          `help:"Create an empty centre although there are backups in backup.to or beside the data folder."`
 	Within    time.Duration `help:"How long to wait for the node, and for the others that its --expect names." default:"2m" placeholder:"LENGTH"`
 	JSON      bool          `name:"json" help:"Print one JSON object."`
 }
@@ -67,6 +67,9 @@ func (c *initCmd) create(ctx context.Context, progress io.Writer) error {
 			waited = true
 			return false, fmt.Errorf("the node has created no centre yet: %s", status.Waiting)
 		case waited && status.Created:
+			if status.Warning != "" {
+				fmt.Fprintln(progress, "Warning:", status.Warning)
+			}
 			return true, nil
 		}
 		return true, errors.New("nothing was created, because the node belongs to a centre. " +

@@ -44,7 +44,7 @@ type OperatorRequest struct {
 	Login    string `json:"login,omitempty"`    // of link; empty: the only administrator
 	Withhold bool   `json:"withhold,omitempty"` // of resume: the e-mails from the backup are not sent
 
-	NewCentre bool `json:"new_centre,omitempty"` // of init: backups that were made with the node's keys do not prevent it
+	NewCentre bool `json:"new_centre,omitempty"` // of init: existing backups do not prevent it
 
 	Version uint32        `json:"version,omitempty"` // of the key for secrets: the current one, as the operator has seen it
 	Overlap time.Duration `json:"overlap,omitempty"` // of a rotation
@@ -72,6 +72,7 @@ const InitPath = "/admin/init"
 type InitStatus struct {
 	Waiting string `json:"waiting,omitempty"` // why the node has no centre yet; empty: it has one
 	Created bool   `json:"created"`           // this process has created the centre
+	Warning string `json:"warning,omitempty"` // why the node could not look for backups before that
 }
 
 // OperatorPage returns a page that answers only requests with the key of the data folder.

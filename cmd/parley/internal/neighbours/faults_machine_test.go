@@ -50,6 +50,7 @@ func loseSite(i *incident) {
 	})
 }
 
+// loseDiskAndKeys has an operator who overrides the check for backups.
 func loseDiskAndKeys(i *incident) {
 	env := []string{"PARLEY_BACKUP_TO=" + i.path("backups"), "PARLEY_PEERS_KEYS="}
 	a := i.start(i.add(), env...)
@@ -57,7 +58,7 @@ func loseDiskAndKeys(i *incident) {
 	i.cause(func() {
 		i.kill(a)
 		must(i.t, os.RemoveAll(i.path("a")))
-		i.launch(a, env...)
+		i.launch(a, append(env, "PARLEY_NEW_CENTRE=true")...)
 	})
 }
 
