@@ -3,6 +3,7 @@ package node
 import (
 	"encoding/hex"
 	"io"
+	"path/filepath"
 
 	"parley/node/datadir"
 	"parley/node/listen"
@@ -26,7 +27,11 @@ func (n *Node) publishOperatorKey() {
 		return
 	}
 	n.keyPublished = true
-	if err := datadir.WriteOperator(n.conf.Data, datadir.Operator{Ops: listen.URL(n.opts.Ops.Addr()), Key: n.operatorKey}); err != nil {
+	o := datadir.Operator{Ops: listen.URL(n.opts.Ops.Addr()), Key: n.operatorKey, Name: n.conf.Name}
+	if keys := n.conf.Peers.Keys; keys != "" {
+		o.Keys, _ = filepath.Abs(keys) // without a working directory, parley doctor needs --keys
+	}
+	if err := datadir.WriteOperator(n.conf.Data, o); err != nil {
 		n.log.Warn("parley admin cannot be used until the node is started again", "err", err)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"parley/cluster/link"
 	"parley/cluster/member"
 	"parley/internal/pace"
+	"parley/node/datadir"
 )
 
 // refusedLook is how often a node without any leader checks whether it is refused permanently.
@@ -35,9 +36,17 @@ const copiedLooks = 10
 // leaveIfRefused ends the process of a node that was replaced or decommissioned, or whose data folder was copied to
 // another process. It would wait for its shards forever.
 func (p *peers) leaveIfRefused(ctx context.Context) {
+	dir := p.opts.Config.Data
+	marked := datadir.Removed(dir)
 	for copied := 1; ; copied++ {
+		if marked && p.led() { // the node has joined anew, or was recovered
+			marked = datadir.UnmarkRemoved(dir) != nil
+		}
 		if err := p.refused(member.ErrReplaced); err != nil {
 			p.log.Error("this node was removed from the cluster, and the process ends", "err", err)
+			if err := datadir.MarkRemoved(dir, err); err != nil {
+				p.log.Warn("the removal cannot be recorded in the data folder", "err", err)
+			}
 			p.opts.ExitRemoved()
 		}
 		switch err := p.refused(link.ErrCopied); {

@@ -66,7 +66,7 @@ func ClearCondemned(fs vfs.FS, dir string) error {
 }
 
 func clearFolder(fs vfs.FS, dir string) error {
-	for _, name := range [...]string{dbName, filesName, inName, IndexName, OperatorName, markerName} {
+	for _, name := range [...]string{dbName, filesName, inName, IndexName, OperatorName, RemovedName, markerName} {
 		if err := fs.RemoveAll(fs.PathJoin(dir, name)); err != nil && !oserror.IsNotExist(err) {
 			return fmt.Errorf("journal: renew %s: %w", dir, err)
 		}

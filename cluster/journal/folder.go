@@ -119,7 +119,7 @@ func prepare(fs vfs.FS, dir string) (marked bool, err error) {
 // written. Keys and the addresses of other nodes are kept when a condemned folder is emptied.
 func IsLeftover(name string) bool {
 	switch name {
-	case lockName, markerName + ".tmp", "lost+found", KeysName, NodesName, NodesName + ".tmp", OperatorName:
+	case lockName, markerName + ".tmp", "lost+found", KeysName, NodesName, NodesName + ".tmp", OperatorName, RemovedName:
 		return true
 	}
 	return false
@@ -134,6 +134,10 @@ const (
 	NodesName    = "NODES"
 	OperatorName = "OPERATOR"
 )
+
+// RemovedName is the file that tells parley doctor that the cluster has removed the node of a folder. It does not keep
+// the folder from being opened, because one peer with a wrong view must not end a node for good.
+const RemovedName = "REMOVED"
 
 // Exists reports whether a data folder contains the log of a node whose creation was completed. It does not check anything else.
 func Exists(fs vfs.FS, dir string) (bool, error) {

@@ -121,6 +121,10 @@ func TestADecommissionedNodeEnds(t *testing.T) {
 	if err := running.Wait(); running.ProcessState.ExitCode() != exitRemoved {
 		t.Fatalf("the node has ended with %v", err)
 	}
+	doctor := exec.CommandContext(ctx, "parley", "doctor", "--data", d.at.Data)
+	if out, err := doctor.Output(); err == nil || !strings.Contains(string(out), "was decommissioned or replaced") {
+		t.Errorf("doctor ends with %v: %s", err, out)
+	}
 	again := exec.CommandContext(ctx, running.Path, running.Args[1:]...)
 	again.Args[0] = running.Args[0]
 	if out, err := again.CombinedOutput(); again.ProcessState.ExitCode() != exitRemoved {

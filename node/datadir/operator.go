@@ -15,6 +15,10 @@ import (
 type Operator struct {
 	Ops string `json:"ops"` // address of the operations port
 	Key string `json:"key"` // new at each start
+
+	// These settings may come from the command line of the node, which parley doctor cannot see.
+	Name string `json:"name,omitempty"`
+	Keys string `json:"keys,omitempty"` // an absolute path
 }
 
 // WriteOperator replaces the file of a data folder.

@@ -58,13 +58,16 @@ func Examine(ctx context.Context, c config.Config, now func() time.Time) []Findi
 	}
 	services, err := askServices(ctx, c)
 	running := err == nil || isLive(ctx, c)
+	if running {
+		c = withKeysOfNode(c)
+	}
 	findings = append(findings,
 		examinePort(running, "port", "--port", c.Bind, c.Port, "tcp"),
 		examinePort(running, "ops-port", "--ops-port", c.OpsBind, c.OpsPort, "tcp"),
 		examinePort(running, "gossip", "--gossip-port", c.Peers.Bind, c.Peers.GossipPort, "tcp", "udp"),
 		examinePort(running, "links", "--link-port", c.Peers.Bind, c.Peers.LinkPort, "tcp"),
 		examinePublic(ctx, c),
-		examineNodes(ctx, c),
+		examineNodes(ctx, c, running),
 		examineKeys(c, now()),
 		examineClock(dir, now()),
 		examineFiles(c.Limits.Connections),
@@ -100,6 +103,12 @@ func examineFolder(data string) (string, Finding) {
 	}
 	if err := journal.CheckOutdated(vfs.Default, data); err != nil {
 		return dir, Finding{Name: "data", Status: Fail, Detail: err.Error()} // the error includes the remedy
+	}
+	if datadir.Removed(data) {
+		return dir, Finding{
+			Name: "data", Status: Fail, Detail: data + " is the folder of a node that was decommissioned or replaced",
+			Hint: "delete it. To add this machine again, start the node with an empty folder and --join",
+		}
 	}
 	probeFile, err := os.CreateTemp(dir, "write-probe-")
 	if err != nil {
@@ -163,8 +172,8 @@ func examinePort(running bool, name, flag, host string, port int, networks ...st
 const reachWithin = time.Second
 
 // examineNodes connects to the nodes that this one knows: to their gossip, and to their links when the cluster uses the same
-// ports everywhere.
-func examineNodes(ctx context.Context, c config.Config) Finding {
+// ports everywhere. running tells that a node answers on the data folder.
+func examineNodes(ctx context.Context, c config.Config, running bool) Finding {
 	known, err := datadir.KnownNodes(c.Data)
 	if err != nil {
 		return Finding{Name: "nodes", Status: Warn, Detail: err.Error()}
@@ -185,7 +194,13 @@ func examineNodes(ctx context.Context, c config.Config) Finding {
 		return Finding{Name: "nodes", Status: Warn, Detail: "no answer at " + strings.Join(silent, ", "),
 			Hint: "check that these nodes run, and that firewalls between nodes allow the gossip port (TCP and UDP) and the link port (TCP)"}
 	}
-	return Finding{Name: "nodes", Status: OK, Detail: fmt.Sprintf("all %d other known nodes answer", len(known))}
+	f := Finding{Name: "nodes", Status: OK, Detail: fmt.Sprintf("all %d other known nodes answer", len(known))}
+	if len(known) > 0 && !running && hasData(c.Data) { // a node learns of its removal only while it runs
+		f.Status = Warn
+		f.Hint = "this node does not run, and may have been replaced meanwhile: " +
+			"check that parley cluster status on another node lists it"
+	}
+	return f
 }
 
 // answers reports whether a process serves a port. The kernel also accepts connections for a process that is frozen,
@@ -204,6 +219,21 @@ func answers(ctx context.Context, address string) bool {
 	return !errors.Is(err, net.ErrClosed)
 }
 
+// hasData reports whether a node has created its log in a data folder.
+func hasData(dir string) bool {
+	exists, _ := journal.Exists(vfs.Default, dir)
+	return exists
+}
+
+// withKeysOfNode takes the name and the folder of the keys from the running node, unless the settings have them.
+func withKeysOfNode(c config.Config) config.Config {
+	if node, err := datadir.ReadOperator(c.Data); err == nil {
+		c.Name = cmp.Or(c.Name, node.Name)
+		c.Peers.Keys = cmp.Or(c.Peers.Keys, node.Keys)
+	}
+	return c
+}
+
 // examineKeys checks this node's certificate.
 func examineKeys(c config.Config, now time.Time) Finding {
 	f := Finding{Name: "keys", Status: OK}
@@ -211,6 +241,11 @@ func examineKeys(c config.Config, now time.Time) Finding {
 	switch {
 	case err != nil:
 		f.Status, f.Detail = Fail, err.Error() // the error includes the remedy
+		return f
+	case k.Unsaved() && hasData(c.Data):
+		f.Status = Warn
+		f.Detail = "the node has run before, but no certificate of " + k.Identity.Name() + " was found"
+		f.Hint = "give the --keys and the --name with which the node is started"
 		return f
 	case k.Unsaved():
 		f.Detail = "will be created at the first start"

@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"errors"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -8,9 +9,11 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"parley/node/config"
 	"parley/node/datadir"
+	"parley/node/keystore"
 )
 
 func TestDoctorResolvesHostNames(t *testing.T) {
@@ -68,5 +71,58 @@ func TestAnOutdatedFolderFails(t *testing.T) {
 	}
 	if _, f := examineFolder(data); f.Status != Fail || !strings.Contains(f.Detail, "older copy") {
 		t.Errorf("doctor says %+v", f)
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// usedFolder returns settings with a data folder in which a node has run.
+func usedFolder(t *testing.T) config.Config {
+	conf := config.Default()
+	conf.Data = t.TempDir()
+	must(t, os.WriteFile(filepath.Join(conf.Data, "PARLEY"), []byte("parley data folder\nformat 2\nstate ready\n"), 0o600))
+	return conf
+}
+
+func TestTheFolderOfARemovedNodeFails(t *testing.T) {
+	data := usedFolder(t).Data
+	must(t, datadir.MarkRemoved(data, errors.New("node was replaced")))
+	if _, f := examineFolder(data); f.Status != Fail || !strings.Contains(f.Detail, "decommissioned or replaced") {
+		t.Errorf("doctor says %+v", f)
+	}
+}
+
+func TestAStoppedNodeMayHaveBeenReplaced(t *testing.T) {
+	other := httptest.NewServer(http.NotFoundHandler())
+	defer other.Close()
+	conf := usedFolder(t)
+	must(t, os.WriteFile(filepath.Join(conf.Data, "NODES"), []byte(other.Listener.Addr().String()), 0o600))
+	for running, want := range map[bool]Verdict{true: OK, false: Warn} {
+		if f := examineNodes(t.Context(), conf, running); f.Status != want {
+			t.Errorf("running is %v, and doctor says %+v", running, f)
+		}
+	}
+}
+
+func TestKeysThatAreNotGiven(t *testing.T) {
+	conf, keys, now := usedFolder(t), t.TempDir(), time.Now()
+	conf.Name = "a"
+	if f := examineKeys(conf, now); f.Status != Warn || !strings.Contains(f.Hint, "--keys") {
+		t.Errorf("of a stopped node, doctor says %+v", f)
+	}
+
+	authority, _, err := keystore.OpenAuthority(keys, now)
+	must(t, err)
+	_, err = keystore.Issue(authority, keys, "b", now, 0)
+	must(t, err)
+	must(t, datadir.WriteOperator(conf.Data, datadir.Operator{Name: "b", Keys: keys}))
+	conf.Name = ""
+	if f := examineKeys(withKeysOfNode(conf), now); f.Status != OK || !strings.HasPrefix(f.Detail, "certificate of b") {
+		t.Errorf("of a running node, doctor says %+v", f)
 	}
 }
