@@ -109,11 +109,10 @@ acknowledged without this node is lost with them.
 		fmt.Fprintf(w, "Nothing was changed. With --yes this node continues alone, and %s can never rejoin with their data. Copy %s first.\n", others, r.Data)
 		return nil
 	}
-	fmt.Fprintf(w, `Done: this node is the cluster now. Start it as before, then add new nodes:
-  parley serve --data %s
-  parley serve --data NEW --join HOST
+	fmt.Fprintf(w, `Done: this node is the cluster now. Start it with the same arguments as before, including --name and --keys.
+Then add nodes with empty data folders, the keys of this cluster, and --join with the address of this node.
 %s are refused from now on. Empty their data folders before you start them again: two of them that cannot reach this node would
 otherwise continue the old cluster.
-`, r.Data, others)
+`, others)
 	return nil
 }

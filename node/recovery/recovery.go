@@ -106,7 +106,7 @@ func mayRecover(dir string, self id.ID, shards []replica.ShardSurvey) error {
 	case len(missing) > 0:
 		return fmt.Errorf("%s lacks shards %s, which other nodes may have. Recover a node that has a replica of every shard, or restore a backup with parley restore: %w", dir, strings.Join(missing, ", "), replica.ErrNotAll)
 	case alone:
-		return fmt.Errorf("%s has the only replica of every shard: there is nothing to recover. Start it with parley serve --data %s", dir, dir)
+		return fmt.Errorf("%s has the only replica of every shard: there is nothing to recover. Start the node as before", dir)
 	}
 	return nil
 }
