@@ -78,9 +78,27 @@ func (n *Node) watchOldBackups(ctx context.Context) {
 		if found, err := n.oldBackupsWarning(ctx); err == nil { // otherwise the last result stays
 			warning.Store(&found)
 		}
+		if *warning.Load() != "" {
+			n.withdrawEmptyErasures()
+		}
 		if !backoff.Sleep(ctx, oldBackupsLook) {
 			return
 		}
+	}
+}
+
+// maintainsLocalBackups reports whether the schedule of this node writes into the folder of the local backups.
+func (n *Node) maintainsLocalBackups() bool {
+	return n.backsUpLocally() || n.conf.Backup.To == n.conf.LocalBackups()
+}
+
+// withdrawEmptyErasures removes an empty list of erasures from the local backups once no schedule updates it.
+// A restore would take it as evidence that nothing was erased.
+func (n *Node) withdrawEmptyErasures() {
+	disk := cmp.Or(n.opts.FS, vfs.Default)
+	name := disk.PathJoin(n.conf.LocalBackups(), backup.ErasuresName)
+	if list, err := disk.Stat(name); err == nil && list.Size() == 0 && !n.maintainsLocalBackups() {
+		_ = disk.Remove(name) // the next look tries again
 	}
 }
 
@@ -95,7 +113,7 @@ func (n *Node) oldBackupsWarning(ctx context.Context) (string, error) {
 	if err != nil || len(names) == 0 {
 		return "", err
 	}
-	if n.backsUpLocally() || n.conf.Backup.To == folder.Dir {
+	if n.maintainsLocalBackups() {
 		head, err := n.registerHead(ctx)
 		if err != nil {
 			return "", err

@@ -145,6 +145,9 @@ func TestASingleNodeKeepsSevenBackupsOfItsOwn(t *testing.T) {
 	if len(first) != 1 {
 		t.Fatalf("the first day has the backups %q", first)
 	}
+	if all, err := backup.ErasuresIn(t.Context(), r.schedule.opts.To); err != nil || len(all) > 0 {
+		t.Errorf("a centre that has erased nothing lists %v, %v", all, err)
+	}
 	r.ahead.Add(int64(time.Minute))
 	byHand, err := r.schedule.client.CreateBackup(t.Context(), r.schedule.opts.BackupOptions)
 	r.must(err)
@@ -182,6 +185,9 @@ func TestOlderLocalBackupsGiveWayOnAFullDisk(t *testing.T) {
 	r := newBackupRig(t, func(*config.Config) {})
 	byHand, err := r.schedule.client.CreateBackup(t.Context(), r.schedule.opts.BackupOptions)
 	r.must(err)
+	if _, err := backup.ErasuresIn(t.Context(), r.schedule.opts.To); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("a backup by hand leaves an empty list of erasures, which nobody updates: %v", err)
+	}
 	for range 3 {
 		r.must(r.after(day))
 	}
@@ -216,6 +222,13 @@ func TestLocalBackupsThatAreNotRemovedAreNamed(t *testing.T) {
 	declined := &Node{conf: r.conf}
 	declined.conf.Backup.To = config.None
 	check(declined, "with another backup.to", automatic...)
+	for _, n := range []*Node{r.Node, declined} {
+		n.withdrawEmptyErasures()
+		_, err := backup.ErasuresIn(t.Context(), r.schedule.opts.To)
+		if (err == nil) != (n == r.Node) {
+			t.Errorf("with backup.to %q, the empty list of erasures has the error %v", n.conf.Backup.To, err)
+		}
+	}
 	r.must(os.RemoveAll(r.conf.LocalBackups()))
 	check(declined, "after the folder was removed")
 }

@@ -109,6 +109,7 @@ func (n *Node) newBackupSchedule(client admin.Client) (*backupSchedule, error) {
 	s := &backupSchedule{node: n, client: client, opts: admin.ChunkedOptions{
 		BackupOptions: admin.BackupOptions{Config: n.conf, Now: n.opts.Now},
 		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
+		Scheduled: true,
 	}}
 	fs := cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default})
 	if conf.To == "" {
@@ -285,7 +286,7 @@ func (s *backupSchedule) saveErasures(ctx context.Context) error {
 	if err != nil || head.GetSeq() == s.savedSeq {
 		return nil // the register is unavailable only while its shard has no leader
 	}
-	if err := s.client.SaveErasures(ctx, s.opts.To); err != nil {
+	if err := s.client.SaveErasures(ctx, s.opts.To, s.opts.Scheduled); err != nil {
 		return err
 	}
 	s.savedSeq = head.GetSeq()

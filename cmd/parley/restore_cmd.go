@@ -258,9 +258,12 @@ Start the node with:
 	switch {
 	case err != nil:
 	case r.List == "":
-		_, err = fmt.Fprintf(s.Out, "No list of erasures (%s, or --erasures) was read. Data that was erased after this backup comes back.\n", backup.ErasuresName)
+		_, err = fmt.Fprintf(s.Out, "No list of erasures (%s, or --erasures) was read, so it is unknown whether there were any. "+
+			"Data that was erased after this backup comes back.\n", backup.ErasuresName)
 	case r.Erasures > 0:
 		_, err = fmt.Fprintf(s.Out, "Erasures that the node repeats before it serves: %d\nIt leaves out the e-mails that arrived before the last of them.\n", r.Erasures)
+	default:
+		_, err = fmt.Fprintf(s.Out, "%s lists no erasure that the node has to repeat.\n", r.List)
 	}
 	return err
 }

@@ -21,6 +21,7 @@ type ChunkedOptions struct {
 	Incremental bool
 	Keep        int  // as in backup.Retention
 	Automatic   bool // nobody has asked for the backup, so Keep removes only other backups of that kind
+	Scheduled   bool // as in SaveErasures
 
 	// Due is asked while the destination is locked, with the backups that the cluster knows. nil: a backup is always made.
 	Due func(known []BackupRecord) bool
@@ -170,7 +171,7 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 		err = r.fill(ctx, w, token, keysDir, at.manifest(began))
 	}
 	if err == nil && r.registered {
-		made.RecordErr = r.SaveErasures(ctx, r.To)
+		made.RecordErr = r.SaveErasures(ctx, r.To, r.opts.Scheduled)
 	}
 	made.Missing, made.Warning = w.MissingAttachments(), w.Warning()
 	return made, at.Cluster, err

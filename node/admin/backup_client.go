@@ -78,7 +78,7 @@ func (c Client) CreateBackup(ctx context.Context, o BackupOptions) (made Created
 		return made, errors.Join(err, w.Abort())
 	}
 	if !at.At.IsZero() { // otherwise the node has a version without erasures
-		made.RecordErr = errors.Join(c.SaveErasures(ctx, to), c.record(ctx, newRecord(to, made.Name, at.At)))
+		made.RecordErr = errors.Join(c.SaveErasures(ctx, to, false), c.record(ctx, newRecord(to, made.Name, at.At)))
 	}
 	return made, nil
 }

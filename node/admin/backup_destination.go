@@ -105,11 +105,12 @@ func (c Client) record(ctx context.Context, b BackupRecord) error {
 	return c.Call(ctx, http.MethodPost, "/backups", b, nil)
 }
 
-// SaveErasures updates the list of erasures in a destination. Until something is erased there is no such file, because scripts may
-// expect only backups in that folder.
-func (c Client) SaveErasures(ctx context.Context, d backup.Destination) error {
+// SaveErasures updates the list of erasures in a destination. scheduled tells that the caller will keep the list up
+// to date, so that an empty one shows a restore that nothing was erased. Otherwise no empty list is written, because
+// it would say nothing about later erasures.
+func (c Client) SaveErasures(ctx context.Context, d backup.Destination, scheduled bool) error {
 	all, err := c.Erasures(ctx)
-	if err == nil && len(all) > 0 {
+	if err == nil && (scheduled || len(all) > 0) {
 		_, err = backup.AddErasures(ctx, d, all)
 	}
 	return err
