@@ -45,7 +45,7 @@ func (n *Node) startApp(registry prometheus.Registerer, proxies []netip.Prefix) 
 		Mail: mail.Accounts(n.senders.Mail, o.Rand), Push: push,
 		PausedMail: n.pausedEffects, Unsent: n.unsent, NextChange: n.core.Feed.NextChange,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(),
-		Proxies: proxies, Epoch: n.core.Origin,
+		Proxies: proxies, Epoch: n.core.Origin, ConfigConfirmed: n.configConfirmed,
 	}, o.App))
 	n.checks.Note("embeddings", n.app.Meaning.Warning)
 }

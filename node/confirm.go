@@ -5,12 +5,10 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/cluster/replica"
-	"parley/gateway/protocol"
 	"parley/node/configlease"
 	"parley/service/backend"
 )
@@ -99,19 +97,21 @@ func (n *Node) applyConfigLease(cause error) {
 	n.changeRefusal(func(d *drainState) { d.unconfirmed = cause != nil })
 }
 
+// configConfirmed reports whether the lease is valid. A node of a cluster has its lease before it serves clients.
+func (n *Node) configConfirmed(ctx context.Context) bool {
+	return n.peers == nil || n.peers.lease.Load().Valid(ctx)
+}
+
 // whileConfirmed refuses all requests but those for public pages while the lease is not valid.
 func (n *Node) whileConfirmed(next http.Handler) http.Handler {
-	if n.peers == nil {
-		return next
-	}
-	lease := n.peers.lease.Load()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if isPublicPage(r) || lease.Valid(r.Context()) {
-			next.ServeHTTP(w, r)
-			return
+		if !isPublicPage(r) {
+			if err := n.app.CheckConfig(r.Context()); err != nil {
+				n.app.Gateway.Refuse(w, err)
+				return
+			}
 		}
-		const text = "This server has no contact with its cluster. Trying again."
-		n.app.Gateway.Refuse(w, protocol.NewError(protocol.Busy).Say(text).After(time.Second))
+		next.ServeHTTP(w, r)
 	})
 }
 

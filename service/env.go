@@ -43,6 +43,8 @@ type Env struct {
 	Bans func() *bans.State
 	// RecentSeq returns the seq of a public number if this node has it in memory; nil: it is always read from the log.
 	RecentSeq func(conversation id.ID, pub uint64) (seq uint64, known bool)
+	// ConfigConfirmed reports whether the node may trust its copy of the configuration, and may block; nil: it may.
+	ConfigConfirmed func(context.Context) bool
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
 	InboxStarts limit.Buckets[id.ID]
 	// CustomerMessages limits the messages of each customer, whatever their transport is.

@@ -4,16 +4,32 @@ import (
 	"bytes"
 	"context"
 	"slices"
+	"time"
 
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
 )
 
+// CheckConfig refuses a caller while the node cannot know whether access was revoked. A connection that outlasts its
+// first answer, and is no session, calls it before it reads on. It may block.
+//
+// Errors: busy.
+func (e *Env) CheckConfig(ctx context.Context) *protocol.Error {
+	if e.ConfigConfirmed == nil || e.ConfigConfirmed(ctx) {
+		return nil
+	}
+	const text = "This server has no contact with its cluster. Trying again."
+	return protocol.NewError(protocol.Busy).Say(text).After(time.Second)
+}
+
 // Recheck returns the refusal that an agent or a program would get for the command now. A command
 // that has waited calls it before it reads on. It may block.
 //
-// Errors: not_signed_in, forbidden, and those of the backend.
+// Errors: not_signed_in, forbidden, and those of CheckConfig and of the backend.
 func (x *Exec) Recheck(ctx context.Context) *protocol.Error {
+	if err := x.CheckConfig(ctx); err != nil {
+		return err
+	}
 	config, who, now := x.Backend.Config(), x.Caller, x.Now().UnixMilli()
 	expired := who.Key.GetUntil() != 0 && who.Key.Until <= now
 	switch {

@@ -38,6 +38,9 @@ func (a *API) display(w http.ResponseWriter, r *http.Request) *protocol.Error {
 func (a *API) displayFigures(ctx context.Context, b *protocol.Display) (*protocol.DisplayOK, *protocol.Error) {
 	ctx, cancel := context.WithTimeout(ctx, readWait)
 	defer cancel()
+	if err := a.Env.CheckConfig(ctx); err != nil {
+		return nil, err
+	}
 	maker, err := a.Auth.Display(ctx, b.Link, &protocol.Team{Name: b.Name, Queues: b.Queues})
 	if err != nil {
 		return nil, err

@@ -82,6 +82,7 @@ func newEnv(o *Options) *service.Env {
 		Backend: backend.Recording{Backend: o.Backend}, Now: o.Now, Logger: o.Logger,
 		TextLimit: o.Limits.Text, PublicURL: o.PublicURL, NoPublicURL: o.NoPublicURL,
 		Queries: o.Queries, Admission: o.Admission, Panics: panicReporter(o.Logger, o.Registerer),
+		ConfigConfirmed: o.ConfigConfirmed,
 	}
 	env.Tracer = tracing.New(tracing.Options{
 		Now: o.Now, Rand: o.Rand, Logger: o.Logger, NodeName: o.NodeName, Exporter: o.Traces,

@@ -56,6 +56,8 @@ type Options struct {
 	Traces      tracing.Exporter      // nil: traces are off
 	NodeName    func(id.ID) string    // as in tracing.Options
 
+	ConfigConfirmed func(context.Context) bool // as in service.Env
+
 	Mail       service.Mail                          // zero: e-mail accounts cannot be tested
 	Push       Push                                  // zero: there are no notifications
 	PausedMail func(context.Context) int             // as in settings.Options

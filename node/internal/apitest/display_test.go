@@ -101,6 +101,13 @@ func TestWallDisplayGetsChanges(t *testing.T) {
 		expect(0, 20*time.Second)
 		h.talk()
 		expect(1, 25*time.Second)
+		h.cutOff.Store(true)
+		expectEnd("a node that is cut off", ws)
+		h.cutOff.Store(false)
+
+		ws = connect(protocol.Display{Link: link, Queues: queues})
+		began = time.Now()
+		expect(1, 0)
 		made := done[protocol.DisplaysOK](admin, "displays", protocol.Empty{}).Displays[0]
 		done[protocol.Empty](admin, "end_display", protocol.EndDisplay{ID: made.ID})
 		expectEnd("an ended link", ws)

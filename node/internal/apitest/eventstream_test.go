@@ -30,3 +30,19 @@ func TestAClosingGatewayAnswersAWaitingReaderOfEvents(t *testing.T) {
 		}
 	})
 }
+
+// The key of the reader may have been revoked, and an answer without events would say that nothing has happened.
+func TestANodeThatIsCutOffRefusesAWaitingReaderOfEvents(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		h.pass(time.Second) // the feeds begin
+		key := protocol.CreateAPIKey{Name: "Reader", Role: "supervisor", Permissions: []string{"event.read"}}
+		token := done[protocol.CreateAPIKeyOK](h.agent(3), "create_api_key", key).Token
+		time.AfterFunc(2*time.Second, func() { h.cutOff.Store(true) })
+		began := time.Now()
+		body := protocol.ReadEvents{Types: []string{"conversation.started"}, WaitMs: 30_000}
+		a := h.rest("events", body, "", "Bearer "+token)
+		if took := time.Since(began); a.code() != protocol.Busy || took < 2*time.Second || took > 4*time.Second {
+			h.t.Errorf("after %v: %s", took, a.body)
+		}
+	})
+}

@@ -38,6 +38,7 @@ type testCentre struct {
 	outside      http.ServeMux // gets the requests to integrations
 	lists        bool          // whether the node has the index of conversations
 	full         atomic.Bool   // whether the disk is full
+	cutOff       atomic.Bool   // whether the lease on the configuration has lapsed
 	keys         uint64
 	clients      []*wsClient
 	ends         []func() // end the conversations that talk started
@@ -79,6 +80,7 @@ func (h *testCentre) start() {
 	}
 	h.node = nodetest.Start(h.t, nodetest.Options{Node: node, Outside: &h.outside, App: func(o *app.Options) {
 		o.Mail = slowMail
+		o.ConfigConfirmed = func(context.Context) bool { return !h.cutOff.Load() }
 		o.Push = app.Push{
 			Subscribed: o.Backend.(*gatewaytest.Node).Subscribed,
 			Services:   webpush.ParseServices("*.push.test"),
