@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"io"
 	"log/slog"
@@ -13,9 +14,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/gorilla/websocket"
 
 	"parley/bench/fixture"
 	"parley/bench/measure"
@@ -189,4 +193,63 @@ func TestProbeNoticesAProxyThatAcceptsNobody(t *testing.T) {
 	}
 	refuses.Store(false)
 	eventually(t, "a check succeeds again", succeeds)
+}
+
+// lossyProxy forwards WebSockets to a node, and drops the frames of both directions that contain a text.
+func lossyProxy(t *testing.T, node, lost string) string {
+	forward := func(from, to *websocket.Conn) {
+		defer to.Close()
+		for {
+			kind, frame, err := from.ReadMessage()
+			if err != nil || !bytes.Contains(frame, []byte(lost)) && to.WriteMessage(kind, frame) != nil {
+				return
+			}
+		}
+	}
+	protocols := []string{client.Subprotocol}
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		dialer := websocket.Dialer{Subprotocols: protocols}
+		far, _, err := dialer.Dial("ws"+strings.TrimPrefix(node, "http")+r.RequestURI, http.Header{"Origin": {node}})
+		if err != nil {
+			w.WriteHeader(http.StatusBadGateway)
+			return
+		}
+		defer far.Close()
+		near, err := (&websocket.Upgrader{Subprotocols: protocols}).Upgrade(w, r, nil)
+		if err != nil {
+			return // Upgrade has answered
+		}
+		var back sync.WaitGroup
+		back.Go(func() { forward(far, near) })
+		forward(near, far)
+		back.Wait()
+	}))
+	t.Cleanup(proxy.Close)
+	return proxy.URL
+}
+
+func TestProbeNoticesLostFrames(t *testing.T) {
+	t.Parallel()
+	n, api := probedCentre(t)
+	inbox, err := probe.Setup(t.Context(), api)
+	do(t, err)
+	for step, lost := range map[probe.Step]string{probe.StepSend: `"cmd":"send"`, probe.StepDeliver: `"ev":"message"`} {
+		o := probe.Options{URL: lossyProxy(t, n.at.URL, lost), Inbox: inbox, Timeout: time.Second, Logger: slog.Default()}
+		p := probe.New(o)
+		defer p.Close()
+		eventually(t, "a check fails at the step "+string(step), func() bool { // a busy machine may fail it earlier
+			failure, failed := errors.AsType[*probe.Failure](p.Check(t.Context()))
+			if !failed {
+				t.Fatalf("a check has succeeded without the frames %s", lost)
+			}
+			return failure.Step == step
+		})
+		page := httptest.NewRecorder()
+		p.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/metrics", nil))
+		for _, want := range []string{"parley_probe_success 0", `parley_probe_checks_total{result="` + string(step) + `"} 1`} {
+			if !strings.Contains(page.Body.String(), "\n"+want+"\n") {
+				t.Errorf("the metrics lack %s:\n%s", want, page.Body)
+			}
+		}
+	}
 }
