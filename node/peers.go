@@ -163,6 +163,12 @@ func (p *peers) holders(shard uint16) []id.ID {
 // indexed is replica.Options.Indexed. The replicas are created before the rebalancer, and started after it.
 func (p *peers) indexed(shard uint16, node id.ID) bool { return p.rebalancer.Indexed(shard, node) }
 
+// running is replica.Options.Running.
+func (p *peers) running(node id.ID) bool {
+	view, _ := p.members.Load().View()
+	return slices.ContainsFunc(view.Members, func(m member.Member) bool { return m.ID == node && m.Alive && !m.Replaced })
+}
+
 // bind connects replicas and actors to the links. The replicas are started after it.
 func (p *peers) bind(host *replica.Host, c *core.Core, load func() *rebalancer.Load) (err error) {
 	p.rebalancer, err = rebalancer.New(rebalancer.Options{

@@ -133,7 +133,7 @@ func (g *group) stopDiverged(index uint64) {
 	reason := fmt.Sprintf("shard %d at index %d differs from what most of its replicas have", g.shard, index)
 	if shard, ok := g.h.replaceable(); !ok {
 		g.h.metrics.scrubs.WithLabelValues("kept").Inc()
-		g.h.opts.Logger.Error("this node's copy of a shard is wrong, but the node keeps its data, because another shard would be lost with it",
+		g.h.opts.Logger.Error("this node's copy of a shard is wrong, but the node keeps its data, because a shard has no running majority without it",
 			"shard", g.shard, "index", index, "lost", shard)
 		return
 	}
@@ -143,8 +143,8 @@ func (g *group) stopDiverged(index uint64) {
 	g.h.fatal(fmt.Errorf("%w: %s. Its peers have all of its data: it restarts as a new node and copies the data from them", ErrUnlike, reason))
 }
 
-// replaceable reports whether every shard that this node holds has a majority of its voters on other nodes. If not, it returns
-// one that has not.
+// replaceable reports whether every shard that this node holds has a majority of its voters on other nodes that run. If not,
+// it returns one that has not. A member that is down does not count, because it may be lost permanently.
 func (h *Host) replaceable() (shard uint16, ok bool) {
 	for s := range h.Shards() {
 		g := h.Store.Group(s)
@@ -157,7 +157,7 @@ func (h *Host) replaceable() (shard uint16, ok bool) {
 		}
 		have := map[uint64]bool{}
 		for _, r := range m.list() {
-			have[r.Replica] = r.Node != h.Store.NodeID()
+			have[r.Replica] = r.Node != h.Store.NodeID() && h.opts.Running(r.Node)
 		}
 		if !m.majority(have) {
 			return s, false
@@ -167,7 +167,7 @@ func (h *Host) replaceable() (shard uint16, ok bool) {
 }
 
 // Condemn is called if the store has found a checksum that does not match. If the shards that this node holds have a majority on
-// other nodes, it marks the data folder, so that the node starts as a new one, and returns true.
+// other nodes that run, it marks the data folder, so that the node starts as a new one, and returns true.
 func (h *Host) Condemn(cause error) bool {
 	if _, ok := h.replaceable(); !ok || !errors.Is(cause, journal.ErrCorrupt) {
 		return false

@@ -56,6 +56,10 @@ type Options struct {
 	// not removed before those that take its place are indexed. It must not block. nil: all are.
 	Indexed func(shard uint16, node id.ID) bool
 
+	// Running reports whether another node is known to run. A damaged data folder is condemned only if the nodes that run have a
+	// majority of each of its shards. It must not block. nil: no node is known to run.
+	Running func(node id.ID) bool
+
 	// Holders returns nodes that probably hold a shard of which this node has no replica, most likely ones first. The shard's
 	// attachments are stored and read there. nil: the nodes set with Want.
 	Holders func(shard uint16) []id.ID
@@ -92,6 +96,9 @@ type Faults struct {
 func (o *Options) EnsureDefaults() {
 	if o.Indexed == nil {
 		o.Indexed = func(uint16, id.ID) bool { return true }
+	}
+	if o.Running == nil {
+		o.Running = func(id.ID) bool { return false }
 	}
 	if o.Transport == nil {
 		o.Transport = noTransport{}

@@ -40,6 +40,7 @@ func (c *cluster) scrubbed(result string) (n float64) {
 func bending(victim *atomic.Pointer[member]) func(*member, *journal.Options, *replica.Options) {
 	return func(m *member, j *journal.Options, o *replica.Options) {
 		o.ScrubEvery = 4 * time.Second
+		o.Running = func(id.ID) bool { return true }
 		j.Faults.Bend = func(shard uint16, _ uint64, data []byte) []byte {
 			if shard != 1 || victim.Load() != m {
 				return data
@@ -139,6 +140,27 @@ func TestScrubKeepsTheOnlyCopy(t *testing.T) {
 		c.looking(100*time.Millisecond, "kept", 30*time.Second, func() bool { return c.scrubbed("kept") > 0 })
 		if only.ended.Load() != nil {
 			t.Errorf("ended: %v", *only.ended.Load())
+		}
+	})
+}
+
+// A member that is down may be lost permanently, so it is no reason to empty a damaged folder.
+func TestDamagedFolderIsKeptWhileAnotherNodeIsDown(t *testing.T) {
+	var down atomic.Pointer[id.ID]
+	down.Store(new(id.ID))
+	tune := func(_ *member, _ *journal.Options, o *replica.Options) {
+		o.Running = func(node id.ID) bool { return node != *down.Load() }
+	}
+	liveTuned(t, 3, tune, func(t *testing.T, c *cluster) {
+		c.want(c.nodes...)
+		damaged := c.nodes[0]
+		down.Store(&c.nodes[2].id)
+		if damaged.host.Condemn(journal.ErrCorrupt) {
+			t.Error("the folder is condemned, although only one other node runs")
+		}
+		down.Store(new(id.ID))
+		if !damaged.host.Condemn(journal.ErrCorrupt) {
+			t.Error("the folder is kept, although both other nodes run")
 		}
 	})
 }
