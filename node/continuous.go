@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"fmt"
 	"sync"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 
 	"parley/cluster/backup"
 	"parley/cluster/cut"
+	"parley/cluster/journal"
 	"parley/engine/id"
 )
 
@@ -52,6 +54,7 @@ func (s *backupSchedule) startShipper(r prometheus.Registerer) (stop func()) {
 	s.shipper = backup.NewShipper(backup.ShipperOptions{
 		Host: n.replicas, Cutter: n.cutter, To: s.opts.To, Recipients: s.opts.Recipients, Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
 		Active: func() bool { return n.clusterVersion() >= cut.Since && !n.Paused() }, Origin: n.core.Origin, Begin: s.beginLog,
+		RolledBack: n.stopRolledBack,
 	})
 	n.shipper.Store(s.shipper)
 	s.opts.Anchor = s.shipper.Anchor
@@ -62,11 +65,28 @@ func (s *backupSchedule) startShipper(r prometheus.Registerer) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { s.shipper.Run(ctx) })
+	select { // clients wait for the comparison, because the data may be older than the backup
+	case <-s.shipper.Compared():
+	case <-time.After(compareLogWithin):
+	}
 	return func() {
 		cancel()
 		running.Wait()
 		n.cutter.Close()
 	}
+}
+
+// compareLogWithin is how long the start of a node waits for a destination that does not answer.
+const compareLogWithin = 3 * time.Second
+
+// stopRolledBack ends the node, because its data is older than the continuous backup. It would serve without
+// acknowledged messages, erasures and revocations.
+func (n *Node) stopRolledBack(until time.Time, cause error) {
+	n.replicas.StopOutdated(fmt.Errorf("the continuous backup in %s has changes until %s that this cluster lacks (%w). "+
+		"Either an older copy of a data folder was put back, or a copy of the folder has run with the same backup.to. "+
+		"To get these changes, put the newest folder back, or run parley restore with --until latest into an empty folder. "+
+		"To continue without them, set backup.to to a new place, and delete the file %s in the data folder",
+		n.backupLocation(), backup.TimeText(until), cause, journal.Outdated))
 }
 
 // lostBackupsNoteFor is how long a node warns that the destination has lost its backups. The new backup does

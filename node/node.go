@@ -271,7 +271,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	}
 	if p := n.peers; p != nil {
 		a.Calls, a.Pushes, r.Transport, r.Holders = p.Calls, p.Pushes, &p.Raft, p.holders
-		r.Indexed = p.indexed
+		r.Indexed, r.Running = p.indexed, p.running
 	}
 	if err := n.openFileStore(store, &r); err != nil {
 		return err
@@ -324,6 +324,10 @@ func (n *Node) fatal(err error) {
 
 // LogFailure reports that the process ends because the log of its node has failed.
 func LogFailure(log *slog.Logger, err error) {
+	if errors.Is(err, journal.ErrBlocked) {
+		log.Error("this node refuses its data folder and ends", "err", err)
+		return
+	}
 	log.Error("the log of this node has failed and the process ends. Check the disk, then start the node again", "err", err)
 }
 

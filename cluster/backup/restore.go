@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -169,7 +170,7 @@ func (t *Target) build(
 		err = t.copyAttachments(ctx, s, v, log, made)
 	}
 	if err == nil {
-		err = forgetNodes(s)
+		err = t.beginCluster(s)
 	}
 	if err == nil {
 		err = s.MarkVersion(rebalancer.VersionIn(s.Load))
@@ -178,13 +179,18 @@ func (t *Target) build(
 	return errors.Join(err, s.Close())
 }
 
-// forgetNodes deletes the records of the old cluster's nodes: the new one would wait for them.
-func forgetNodes(s *journal.Store) error {
+// beginCluster deletes the records of the old cluster's nodes, because the new cluster would wait for them. It also draws a lineage, so
+// that two restores with the same keys neither merge nor continue each other's log.
+func (t *Target) beginCluster(s *journal.Store) error {
 	rows, err := rebalancer.WithoutNodes(s.Load)
 	if err != nil {
 		return err
 	}
-	return s.Recover(journal.Recovery{Lineage: s.Lineage(), Rows: rows})
+	var mark [8]byte
+	if _, err := io.ReadFull(t.Rand, mark[:]); err != nil {
+		return fmt.Errorf("backup: random bytes: %w", err)
+	}
+	return s.Recover(journal.Recovery{Lineage: journal.Lineage{Mark: binary.BigEndian.Uint64(mark[:])}, Rows: rows})
 }
 
 func (v *verifier) installShard(_ context.Context, s *journal.Store, shard uint16, read func(int64)) error {

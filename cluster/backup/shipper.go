@@ -52,7 +52,7 @@ type ShipperOptions struct {
 	To         Destination
 	Recipients Recipients
 	Active     func() bool   // nothing is written while it returns false
-	Origin     func() uint64 // changes with each recovery, and each restore that pauses the centre
+	Origin     func() uint64 // changes with each recovery and each restore
 	Now        func() time.Time
 	Rand       io.Reader
 	Logger     *slog.Logger
@@ -60,6 +60,10 @@ type ShipperOptions struct {
 	// Begin is called before the first segment of a log is written, and when this node continues a log. No entry that is still to be written
 	// is older than since. It is called again after an error.
 	Begin func(ctx context.Context, log LogName, since time.Time) error
+
+	// RolledBack is called if the stored log has entries that the cluster lacks, as after older copies of its data folders were put back.
+	// The log has the changes until the given time. Nothing is written to the destination then.
+	RolledBack func(until time.Time, cause error)
 }
 
 // Shipper writes the logs of all shards to a destination while this node leads shard 0. See "Continuous backup" in DESIGN.md. Its methods
@@ -67,6 +71,9 @@ type ShipperOptions struct {
 type Shipper struct {
 	opts    ShipperOptions
 	started time.Time
+
+	compared    chan struct{} // see Compared
+	setCompared func()
 
 	logCutFailure, logStoreFailure, logDelay rate.Sometimes
 
@@ -88,10 +95,15 @@ func NewShipper(o ShipperOptions) *Shipper {
 	if o.Begin == nil {
 		o.Begin = func(context.Context, LogName, time.Time) error { return nil }
 	}
-	s := &Shipper{opts: o, started: o.Now()}
+	s := &Shipper{opts: o, started: o.Now(), compared: make(chan struct{})}
+	s.setCompared = sync.OnceFunc(func() { close(s.compared) })
 	s.logCutFailure.Interval, s.logStoreFailure.Interval, s.logDelay.Interval = time.Minute, time.Minute, time.Minute
 	return s
 }
+
+// Compared returns a channel that is closed when Run has tried for the first time to continue the stored log, or has found that this is
+// not the task of this node. If that attempt calls RolledBack, it does so before.
+func (s *Shipper) Compared() <-chan struct{} { return s.compared }
 
 // Run writes the log whenever this node leads shard 0. When ctx ends it writes what is missing, for a few seconds at most.
 func (s *Shipper) Run(ctx context.Context) {
@@ -104,6 +116,7 @@ func (s *Shipper) Run(ctx context.Context) {
 		if term := s.opts.Host.Term(0); term != 0 && s.opts.Active() {
 			err = s.lead(working, ctx.Done(), term)
 		}
+		s.setCompared()
 		if failures++; err == nil {
 			failures = 0
 		}
@@ -153,6 +166,7 @@ func (s *Shipper) lead(ctx context.Context, stop <-chan struct{}, term uint64) e
 		if next = time.After(cutEvery); w.takeCut(ctx) != nil {
 			next = time.After(retryAfter)
 		}
+		s.setCompared()
 	}
 	return nil
 }

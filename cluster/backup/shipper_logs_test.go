@@ -59,7 +59,7 @@ func TestLogOfADivergedClusterIsNotContinued(t *testing.T) {
 			if err == nil {
 				_, err = cutter.Read(t.Context(), from, taken, backup.RetainBytes)
 			}
-			if !errors.Is(err, cut.ErrGap) {
+			if !errors.Is(err, cut.ErrRolledBack) {
 				t.Errorf("%s: %v", name, err)
 			}
 		}

@@ -108,7 +108,8 @@ func (s *shipping) startShippers(to backup.Recipients) {
 		s.shippers[i] = backup.NewShipper(backup.ShipperOptions{
 			Host: hangingHost{n.host, &s.hanging}, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true },
 			Origin: s.origin.Load, Rand: rand.Reader, Logger: logger,
-			Now: func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) },
+			RolledBack: func(_ time.Time, cause error) { s.t.Errorf("the cluster was taken for rolled back: %v", cause) },
+			Now:        func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) },
 		})
 	}
 	for i, shipper := range s.shippers {

@@ -105,6 +105,10 @@ func (w *logWriter) takeCut(ctx context.Context) error {
 		return nil
 	}
 	c, err := w.readCut(ctx)
+	if errors.Is(err, cut.ErrRolledBack) { // a new log would make the older state the latest one of the destination
+		w.opts.RolledBack(w.at, err)
+		return err
+	}
 	if errors.Is(err, cut.ErrGap) {
 		w.opts.Logger.Warn("the continuous backup has a gap, so a new log and a full backup begin", "since", w.at, "err", err)
 		w.end = nil

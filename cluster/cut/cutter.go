@@ -30,8 +30,9 @@ const (
 
 // Errors of a Cutter.
 var (
-	ErrNoLeader = errors.New("cut: a shard has no leader that answers")
-	ErrGap      = errors.New("cut: the nodes do not have the entries since the last cut")
+	ErrNoLeader   = errors.New("cut: a shard has no leader that answers")
+	ErrGap        = errors.New("cut: the nodes do not have the entries since the last cut")
+	ErrRolledBack = errors.New("cut: the nodes lack entries that the last cut has")
 )
 
 // Host is what a Cutter needs of the replicas: replica.Host.
@@ -109,7 +110,7 @@ func (c *Cutter) Close() { c.asking.Wait() }
 // Take returns a cut of the present state. prev is the last one, or nil. If nothing has changed, no quorum is asked, so that quiet groups stay
 // quiet. A leader that was deposed within the last two seconds may then hide a change until the next cut.
 //
-// Errors: ErrNoLeader, ErrGap (the state does not follow from prev), and those of ctx.
+// Errors: ErrNoLeader, ErrRolledBack (the state does not follow from prev), and those of ctx.
 func (c *Cutter) Take(ctx context.Context, prev []journal.Position, note Note) (Cut, error) {
 	name := cutID{c.opts.Host.Term(0), c.number.Add(1)}
 	if name.Term == 0 {
@@ -125,7 +126,7 @@ func (c *Cutter) Take(ctx context.Context, prev []journal.Position, note Note) (
 	}
 	for shard, p := range prev {
 		if at := cut.At[shard]; at.Index <= p.Index && at != p {
-			return Cut{}, fmt.Errorf("%w: shard %d is at entry %d of term %d, and was at entry %d of term %d", ErrGap, shard, at.Index, at.Term, p.Index, p.Term)
+			return Cut{}, fmt.Errorf("%w: shard %d is at entry %d of term %d, and was at entry %d of term %d", ErrRolledBack, shard, at.Index, at.Term, p.Index, p.Term)
 		}
 	}
 	return cut, nil

@@ -39,12 +39,14 @@ type reading struct {
 	runs []journal.Run
 	room int    // bytes that may still be read
 	gone []bool // by shard: its leader does not have the next entry
+
+	rolledBack error // a leader has another entry at the position of the earlier cut
 }
 
 // Read returns the entries that lead from an earlier cut to this one. A shard may have several runs, which are in order. They are read from the
 // replicas of this node, then from the leaders, and then from any node, because a leader may have just started.
 //
-// Errors: ErrGap (also if there are more than maxBytes), ErrNoLeader, and those of ctx.
+// Errors: ErrGap (also if there are more than maxBytes), ErrRolledBack, ErrNoLeader, and those of ctx.
 func (c *Cutter) Read(ctx context.Context, from []journal.Position, cut Cut, maxBytes int) ([]journal.Run, error) {
 	r := reading{Cutter: c, cut: cut, at: slices.Clone(from), room: maxBytes, gone: make([]bool, len(from))}
 	r.awaitReplicas(ctx)
@@ -56,6 +58,9 @@ func (c *Cutter) Read(ctx context.Context, from []journal.Position, cut Cut, max
 	}
 	for _, node := range append(others, c.opts.Host.NodeID()) { // a follower may not have applied the last entries yet
 		failed = errors.Join(failed, r.from(ctx, node, func(shard int) bool { return r.gone[shard] && cut.leaders[shard] == node }))
+	}
+	if r.rolledBack != nil {
+		return nil, r.rolledBack
 	}
 	if r.room < 0 {
 		return nil, fmt.Errorf("%w: they have more than %d MB", ErrGap, maxBytes>>20)
@@ -117,6 +122,11 @@ func (r *reading) from(ctx context.Context, node id.ID, wanted func(shard int) b
 		for _, shard := range got.Gone {
 			r.gone[shard] = r.gone[shard] || r.cut.leaders[shard] == node
 		}
+		for _, shard := range got.Forked {
+			if r.cut.leaders[shard] == node {
+				r.rolledBack = fmt.Errorf("%w: shard %d has another entry %d", ErrRolledBack, shard, r.at[shard].Index)
+			}
+		}
 		if len(got.Runs) == 0 {
 			return got.err
 		}
@@ -137,8 +147,10 @@ func (c *Cutter) entries(spans []span) (a answer, err error) {
 		switch run, err := c.opts.Host.ReadRun(s.Shard, s.After, s.UpTo, uint64(room)); {
 		case err == nil:
 			a.Runs, room = append(a.Runs, run), room-run.Size()
-		case errors.Is(err, journal.ErrCompacted), errors.Is(err, journal.ErrDiverged):
+		case errors.Is(err, journal.ErrCompacted):
 			a.Gone = append(a.Gone, s.Shard)
+		case errors.Is(err, journal.ErrDiverged):
+			a.Gone, a.Forked = append(a.Gone, s.Shard), append(a.Forked, s.Shard)
 		case !errors.Is(err, journal.ErrUnavailable) && !errors.Is(err, journal.ErrNotHeld):
 			return answer{}, err
 		}

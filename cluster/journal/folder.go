@@ -65,7 +65,7 @@ func (s *Store) MarkVersion(version int) error {
 // claimFolder creates the folder, or checks that it belongs to parley, and locks it. It returns the content of the marker. A
 // folder with a format above newest is refused.
 //
-// Errors: ErrForeign, ErrNewer, ErrLocked, ErrCondemned, ErrOutdated, each with the remedy.
+// Errors: ErrForeign, ErrNewer, ErrLocked, ErrCondemned, each with the remedy.
 func claimFolder(fs vfs.FS, dir string, newest int) (marker, io.Closer, error) {
 	marked, err := prepare(fs, dir)
 	if err != nil {
@@ -85,13 +85,15 @@ func claimFolder(fs vfs.FS, dir string, newest int) (marker, io.Closer, error) {
 
 // Prepare creates a data folder without a log, or checks that an existing folder belongs to parley.
 //
-// Errors: ErrForeign, ErrCondemned and ErrOutdated, each with the remedy, and those of the file system.
+// Errors: ErrForeign, ErrCondemned and ErrBlocked, each with the remedy, and those of the file system.
 func Prepare(fs vfs.FS, dir string) error {
-	_, err := prepare(fs, dir)
-	return err
+	if _, err := prepare(fs, dir); err != nil {
+		return err
+	}
+	return CheckBlocked(fs, dir)
 }
 
-// prepare is Prepare, and reports whether the folder has a marker.
+// prepare is Prepare without the check for a blocked folder, and reports whether the folder has a marker.
 func prepare(fs vfs.FS, dir string) (marked bool, err error) {
 	if err := makeDir(fs, dir); err != nil {
 		return false, err
@@ -101,9 +103,6 @@ func prepare(fs vfs.FS, dir string) (marked bool, err error) {
 		return false, fmt.Errorf("%w: %s cannot be read (%v). Give a folder that belongs to this user", ErrForeign, dir, err)
 	}
 	if err := checkCondemned(fs, dir); err != nil {
-		return false, err
-	}
-	if err := CheckOutdated(fs, dir); err != nil {
 		return false, err
 	}
 	marked = slices.Contains(names, markerName)

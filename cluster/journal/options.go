@@ -51,6 +51,9 @@ type Options struct {
 	// refused. 0: only folders without such a mark can be opened.
 	Newest int
 
+	// ForRecovery opens a blocked folder too. The caller must not run its groups before Store.Recover.
+	ForRecovery bool
+
 	ReserveBytes int64                 // commands get ErrDiskFull below this free space, uploads below twice as much; 0: DefaultReserve, negative: off
 	FreeBytes    func() (int64, error) // free space on the disk of Dir; nil: determined by FS (unlimited for an in-memory FS)
 

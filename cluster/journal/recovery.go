@@ -11,10 +11,10 @@ import (
 )
 
 // Lineage distinguishes a recovered cluster from the original one, because both have the same id, key and node names. It is zero
-// for a cluster that was never recovered.
+// for a cluster that was never recovered or restored.
 type Lineage struct {
 	Count uint64 // number of recoveries
-	Mark  uint64 // random number of the last recovery, which distinguishes two nodes that were recovered separately
+	Mark  uint64 // random number of the last recovery or restore, which distinguishes two of them that have used the same keys
 }
 
 // Recovery describes changes to groups and rows that are made in a data folder without a decision of the groups.
@@ -34,7 +34,7 @@ type RecoveredGroup struct {
 
 // Recover changes the members of groups in one synced step, so that after a crash either all or none of the changes exist. The
 // log and the state are kept. Log entries that are not applied yet are applied when the groups run, except for changes of
-// members, whose content is removed. The groups must not run at the same time.
+// members, whose content is removed. The groups must not run at the same time. A blocked folder is unblocked.
 //
 // The numbers of effects are raised above those that their targets have seen, because the source may have lost the end of its log
 // and would otherwise reuse numbers. See raiseEffectSeqs.
@@ -71,7 +71,7 @@ func (s *Store) Recover(a Recovery) error {
 		l.recent, l.held = nil, 0
 		s.setReplica(n.Shard, replica{state: Held, id: n.Replica}, l, state, n.Conf)
 	}
-	return nil
+	return s.unblock()
 }
 
 func (s *Store) writeRecovery(b *pebble.Batch, a Recovery) error {

@@ -65,7 +65,7 @@ type Store struct {
 // only voter. Operations that were interrupted by a crash are completed. Log entries that are not applied yet are left to the
 // owner of the groups. The caller must call Close.
 //
-// Errors: ErrLocked, ErrForeign, ErrNewer, ErrCorrupt, ErrCondemned, each with the remedy.
+// Errors: ErrLocked, ErrForeign, ErrNewer, ErrCorrupt, ErrCondemned, ErrBlocked, each with the remedy.
 func OpenStore(opts Options) (*Store, error) {
 	if err := opts.Validate(); err != nil {
 		return nil, err
@@ -76,6 +76,9 @@ func OpenStore(opts Options) (*Store, error) {
 	m, lock, err := claimFolder(s.fs, opts.Dir, max(folderFormat, opts.Newest))
 	if err != nil {
 		return nil, err
+	}
+	if err := CheckBlocked(s.fs, opts.Dir); err != nil && !opts.ForRecovery {
+		return nil, errors.Join(err, lock.Close())
 	}
 	s.lock, s.marked = lock, m.format
 	s.disk = diskProbe{free: opts.FreeBytes, reserve: opts.ReserveBytes, now: opts.Now}

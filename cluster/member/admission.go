@@ -23,7 +23,7 @@ var ErrNoKey = errors.New("member: this node does not have the key of the cluste
 type Secret struct {
 	Key       [32]byte // key for derived ids
 	Recovered uint64   // number of times that the cluster was recovered from one node
-	Mark      uint64   // random number of the last recovery; 0: there was none
+	Mark      uint64   // random number of the last recovery or restore; 0: there was none
 	Shards    uint16   // number of shards
 }
 
@@ -36,11 +36,12 @@ func (s Secret) Fingerprint() uint64 {
 	return max(1, binary.BigEndian.Uint64(h.Sum(nil)))
 }
 
-// encode returns only the key for a cluster with id.MaxShards shards that was never recovered, which is the original format. A
-// node that supports only that number of shards cannot decode the secret of a cluster with another one, and so cannot join it.
+// encode returns only the key for a cluster with id.MaxShards shards that was never recovered or restored, which is the
+// original format. A node that supports only that number of shards cannot decode the secret of a cluster with another one, and
+// so cannot join it.
 func (s Secret) encode() []byte {
 	b := s.Key[:]
-	if s.Recovered != 0 || s.Shards != id.MaxShards {
+	if s.Recovered != 0 || s.Mark != 0 || s.Shards != id.MaxShards {
 		b = binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, s.Recovered), s.Mark)
 	}
 	if s.Shards != id.MaxShards {

@@ -11,6 +11,7 @@ type lastAppend struct {
 	replica  uint64
 	sent     time.Time
 	withheld *pb.Message // a later append without entries that was not sent; nil: there is none
+	firstAck uint64      // the first index that the follower has acknowledged in this term; 0: none yet
 }
 
 // withholds reports whether an append is kept back. raft sends an append without entries for each new commit index, and the

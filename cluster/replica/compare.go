@@ -169,7 +169,10 @@ func (h *Host) replaceable() (shard uint16, ok bool) {
 // Condemn is called if the store has found a checksum that does not match. If the shards that this node holds have a majority on
 // other nodes that run, it marks the data folder, so that the node starts as a new one, and returns true.
 func (h *Host) Condemn(cause error) bool {
-	if _, ok := h.replaceable(); !ok || !errors.Is(cause, journal.ErrCorrupt) {
+	if !errors.Is(cause, journal.ErrCorrupt) {
+		return false
+	}
+	if _, ok := h.replaceable(); !ok {
 		return false
 	}
 	if err := h.Store.Condemn("damaged: " + cause.Error()); err != nil {

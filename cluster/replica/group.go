@@ -34,6 +34,8 @@ type group struct {
 
 	grace int // number of heartbeats for which a leader's clock still runs at half speed; see graceBeats
 
+	lastIndex uint64 // index of the last entry that raft has appended since the start; a leader has appended at least one
+
 	appends []lastAppend // one for each follower that this node has written to in the term that it leads
 
 	queued  []*proposal // proposals that are not in the log yet

@@ -31,6 +31,7 @@ type Host struct {
 	scrubber    scrubber
 	eraser      eraser
 	budget      budget
+	logFork     sync.Once
 
 	started  atomic.Bool
 	closing  atomic.Bool // no new proposals are accepted

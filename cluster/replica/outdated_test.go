@@ -54,7 +54,7 @@ func TestAnOlderCopyOfAFolderEndsTheNode(t *testing.T) {
 				if err == nil {
 					defer s.Close()
 				}
-				if !errors.Is(err, journal.ErrOutdated) || !strings.Contains(err.Error(), "parley cluster recover") {
+				if !errors.Is(err, journal.ErrBlocked) || !strings.Contains(err.Error(), "parley cluster recover") {
 					t.Errorf("the folder opens with %v", err)
 				}
 			})

@@ -39,8 +39,11 @@ func (w *worker) send(g *group, m *pb.Message) {
 	if _, ok := kindOf[m.GetType()]; !ok || node.IsZero() {
 		return
 	}
-	if m.GetType() == pb.MsgApp && g.withholds(m, w.now) {
-		return
+	if m.GetType() == pb.MsgApp {
+		if g.withholds(m, w.now) {
+			return
+		}
+		g.addChecksum(m)
 	}
 	p := w.buffer(node)
 	p.buf = frame(p.buf, func(b []byte) []byte { return appendMessage(b, g.shard, m) })
@@ -160,7 +163,14 @@ func (w *worker) receive(g *group, e *event) {
 		if g.quiet.listed && g.led != 0 && m.GetType() != pb.MsgHeartbeatResp {
 			w.wake(g) // a follower that asks for votes needs a heartbeat
 		}
+		if m.GetType() == pb.MsgApp && g.contradictsLog(m) {
+			g.stopForked()
+			return
+		}
 		if m.GetType() == pb.MsgAppResp {
+			if !g.acceptAck(w, m) {
+				return
+			}
 			g.appendAnswered()
 		}
 		if m.GetType() != pb.MsgSnap {
@@ -189,6 +199,8 @@ func (g *group) receiveReport(w *worker, e *event) {
 		}
 	case kindUnlike:
 		g.stopDiverged(m.GetIndex())
+	case kindForked:
+		g.stopForked()
 	}
 }
 

@@ -15,6 +15,9 @@ func (w *worker) ready(g *group) {
 	for g.rn.HasReady() {
 		rd := g.rn.Ready()
 		g.setIndexes(rd.Entries)
+		if n := len(rd.Entries); n > 0 {
+			g.lastIndex = rd.Entries[n-1].GetIndex()
+		}
 		for _, m := range rd.Messages {
 			switch m.GetTo() {
 			case raft.LocalAppendThread:

@@ -10,6 +10,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"golang.org/x/time/rate"
 
+	"parley/cluster/journal"
 	"parley/engine/id"
 )
 
@@ -107,6 +108,9 @@ func (s *snapshots) send(ctx context.Context, j snapshotJob) (n int64, err error
 			err = cerr
 		}
 	}()
+	if s.h.Term(j.g.shard) != j.msg.GetTerm() { // the state may be that of a later term, which the message does not name
+		return 0, journal.ErrNotLeader
+	}
 	m := &pb.Message{Type: j.msg.Type, To: j.msg.To, From: j.msg.From, Term: j.msg.Term,
 		Snapshot: &pb.Snapshot{Metadata: &pb.SnapshotMetadata{Index: &p.Index, Term: &p.Term}}}
 	header := frame(nil, func(b []byte) []byte { return appendMessage(b, j.g.shard, m) })

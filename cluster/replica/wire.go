@@ -34,6 +34,7 @@ var kinds = [...]pb.MessageType{
 // time, because a learner never starts an election. Files contains the index up to which a learner has all referenced
 // attachments, and Sum the checksum of a replica's rows at the index of a comparison. Unlike informs a replica that its rows
 // differ from those of the others. Purged contains the index up to which erased text was removed from a replica's files.
+// Forked informs a replica that it has committed entries which the leader lacks.
 const (
 	kindGone   = 32
 	kindHere   = 33
@@ -41,8 +42,9 @@ const (
 	kindSum    = 35
 	kindUnlike = 36
 	kindPurged = 37
+	kindForked = 38
 
-	lastKind = kindPurged
+	lastKind = kindForked
 )
 
 var kindOf = func() map[pb.MessageType]byte {

@@ -51,7 +51,13 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	store, err := journal.OpenStore(journal.Options{Dir: conf.Data, Now: wallClock, Logger: log, Newest: newestVersion, ReserveBytes: -1, Fatal: func(err error) { node.LogFailure(log, err); os.Exit(1) }})
+	store, err := journal.OpenStore(journal.Options{
+		Dir: conf.Data, Now: wallClock, Logger: log, Newest: newestVersion, ReserveBytes: -1, ForRecovery: true,
+		Fatal: func(err error) {
+			node.LogFailure(log, err)
+			os.Exit(1)
+		},
+	})
 	if errors.Is(err, journal.ErrLocked) {
 		return fmt.Errorf("stop this node before recovering: %w", err)
 	}

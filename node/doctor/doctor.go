@@ -101,7 +101,7 @@ func examineFolder(data string) (string, Finding) {
 		f.Detail = data + " does not exist yet and will be created"
 		dir = filepath.Dir(dir)
 	}
-	if err := journal.CheckOutdated(vfs.Default, data); err != nil {
+	if err := journal.CheckBlocked(vfs.Default, data); err != nil {
 		return dir, Finding{Name: "data", Status: Fail, Detail: err.Error()} // the error includes the remedy
 	}
 	if datadir.Removed(data) {
