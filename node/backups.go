@@ -265,9 +265,7 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 		return err
 	default:
 		n.log.Info("the scheduled backup is complete", "backup", backup.Location(o.To, made.Name), "removed", made.Removed)
-		if len(made.Missing) > 0 {
-			n.log.Warn("the scheduled backup lacks attachments that no node has; copy older backups before they are removed", "attachments", len(made.Missing))
-		}
+		s.noteMissing(len(made.Missing))
 		if err := errors.Join(made.RecordErr, made.PruneErr, made.Warning); err != nil {
 			n.log.Warn("the scheduled backup needs attention", "err", err)
 		}
@@ -276,6 +274,18 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 		s.done = due
 	}
 	return nil
+}
+
+// noteMissing shows in the status that the last backup lacks attachments, until a backup has all of them.
+func (s *backupSchedule) noteMissing(attachments int) {
+	const lacks = "the last scheduled backup lacks attachments that no node has"
+	if attachments == 0 {
+		s.failures.Delete(lacks)
+		return
+	}
+	err := fmt.Errorf("%d. Copy older backups before they are removed. parley backup verify names the files", attachments)
+	s.node.log.Warn(lacks, "err", err)
+	s.failures.Store(lacks, err)
 }
 
 func (s *backupSchedule) saveErasures(ctx context.Context) error {

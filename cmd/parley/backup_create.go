@@ -50,10 +50,16 @@ func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
 	if made.Warning != nil {
 		fmt.Fprintf(s.Err, "Warning: %v\n", made.Warning)
 	}
-	if err := c.tell(ctx, s, to, made); err != nil || made.PruneErr == nil {
+	missing, err := c.tell(ctx, s, to, made)
+	switch {
+	case err != nil:
 		return err
+	case made.PruneErr != nil:
+		return fmt.Errorf("the backup is whole, but older data was not removed: %w", made.PruneErr)
+	case missing > 0:
+		return errDiffers
 	}
-	return fmt.Errorf("the backup is whole, but older data was not removed: %w", made.PruneErr)
+	return nil
 }
 
 // create writes plain files, unless an option needs chunks.
@@ -85,15 +91,16 @@ func (c *backupCreateCmd) create(ctx context.Context, o admin.BackupOptions) (ma
 	return made, err
 }
 
-func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destination, made admin.CreatedBackup) error {
+// tell prints the new backup, and returns the number of attachments that it lacks.
+func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destination, made admin.CreatedBackup) (int, error) {
 	m, err := backup.ReadIn(ctx, to, made.Name)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	m.Missing = append(m.Missing, made.Missing...)
 	shown := showBackup(backup.Location(to, made.Name), backup.Whole, "", m)
 	if shown.Removed = made.Removed; c.JSON {
-		return writeJSON(s.Out, shown)
+		return len(m.Missing), writeJSON(s.Out, shown)
 	}
 	text := fmt.Sprintf("%s\n%d shards, %d attachments, %s; cluster %s as of %s\n", shown.Name, len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Cluster, m.Began.Format(time.RFC3339))
 	if shown.Incremental {
@@ -108,5 +115,5 @@ func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destina
 	if err == nil && m.HasAuthority() && !shown.Encrypted {
 		_, err = fmt.Fprintln(s.Out, "The backup contains ca.key, which signs certificates of new nodes: keep it where only operators can read it.")
 	}
-	return err
+	return len(m.Missing), err
 }

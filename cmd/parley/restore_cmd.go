@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -186,10 +187,13 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("a log may continue this backup: %v", err))
 		}
 	}
-	if err := c.tell(s, conf, name, out); err != nil || c.JSON {
+	if err := c.tell(s, conf, name, out); err != nil || len(made.Missing) == 0 {
 		return err
 	}
-	return tellMissing(s.Out, made.Missing)
+	if !c.JSON {
+		err = tellMissing(s.Out, made.Missing)
+	}
+	return cmp.Or(err, errDiffers)
 }
 
 // erasures returns the list of erasures and its name, which is empty if there is none.
