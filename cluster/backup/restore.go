@@ -179,8 +179,8 @@ func (t *Target) build(
 	return errors.Join(err, s.Close())
 }
 
-// beginCluster deletes the records of the old cluster's nodes, because the new cluster would wait for them. It also draws a lineage, so
-// that two restores with the same keys neither merge nor continue each other's log.
+// beginCluster deletes the records of the old cluster's nodes, because the new cluster would wait for them. It also
+// draws a lineage, so that two restores with the same keys neither merge nor continue each other's log.
 func (t *Target) beginCluster(s *journal.Store) error {
 	rows, err := rebalancer.WithoutNodes(s.Load)
 	if err != nil {

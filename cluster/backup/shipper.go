@@ -61,8 +61,8 @@ type ShipperOptions struct {
 	// is older than since. It is called again after an error.
 	Begin func(ctx context.Context, log LogName, since time.Time) error
 
-	// RolledBack is called if the stored log has entries that the cluster lacks, as after older copies of its data folders were put back.
-	// The log has the changes until the given time. Nothing is written to the destination then.
+	// RolledBack is called if the stored log has entries that the cluster lacks, as after older copies of its data
+	// folders were put back. The log has the changes until the given time. Nothing is written to the destination then.
 	RolledBack func(until time.Time, cause error)
 }
 
@@ -101,8 +101,8 @@ func NewShipper(o ShipperOptions) *Shipper {
 	return s
 }
 
-// Compared returns a channel that is closed when Run has tried for the first time to continue the stored log, or has found that this is
-// not the task of this node. If that attempt calls RolledBack, it does so before.
+// Compared returns a channel that is closed when Run has tried for the first time to continue the stored log, or has
+// found that this is not the task of this node. If that attempt calls RolledBack, it does so before.
 func (s *Shipper) Compared() <-chan struct{} { return s.compared }
 
 // Run writes the log whenever this node leads shard 0. When ctx ends it writes what is missing, for a few seconds at most.

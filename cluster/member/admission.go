@@ -37,8 +37,8 @@ func (s Secret) Fingerprint() uint64 {
 }
 
 // encode returns only the key for a cluster with id.MaxShards shards that was never recovered or restored, which is the
-// original format. A node that supports only that number of shards cannot decode the secret of a cluster with another one, and
-// so cannot join it.
+// original format. A node that supports only that number of shards cannot decode the secret of a cluster with another
+// one, and so cannot join it.
 func (s Secret) encode() []byte {
 	b := s.Key[:]
 	if s.Recovered != 0 || s.Mark != 0 || s.Shards != id.MaxShards {

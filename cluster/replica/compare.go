@@ -143,8 +143,8 @@ func (g *group) stopDiverged(index uint64) {
 	g.h.fatal(fmt.Errorf("%w: %s. Its peers have all of its data: it restarts as a new node and copies the data from them", ErrUnlike, reason))
 }
 
-// replaceable reports whether every shard that this node holds has a majority of its voters on other nodes that run. If not,
-// it returns one that has not. A member that is down does not count, because it may be lost permanently.
+// replaceable reports whether every shard that this node holds has a majority of its voters on other nodes that run. If
+// not, it returns one that has not. A member that is down does not count, because it may be lost permanently.
 func (h *Host) replaceable() (shard uint16, ok bool) {
 	for s := range h.Shards() {
 		g := h.Store.Group(s)

@@ -22,7 +22,8 @@ var ErrForked = errors.New("this node has acknowledged changes that the other no
 // noChecksum stands for the checksum of an entry that is not in the store.
 const noChecksum = 0
 
-// entryChecksum returns the checksum of a stored entry, or noChecksum if the store has no entry with this index and term.
+// entryChecksum returns the checksum of a stored entry, or noChecksum if the store has no entry with this index and
+// term.
 func (g *group) entryChecksum(index, term uint64) uint32 {
 	entries, err := g.h.Store.Entries(g.shard, index, index+1, 1)
 	if err != nil || len(entries) == 0 || entries[0].Term != term {

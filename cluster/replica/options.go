@@ -56,8 +56,8 @@ type Options struct {
 	// not removed before those that take its place are indexed. It must not block. nil: all are.
 	Indexed func(shard uint16, node id.ID) bool
 
-	// Running reports whether another node is known to run. A damaged data folder is condemned only if the nodes that run have a
-	// majority of each of its shards. It must not block. nil: no node is known to run.
+	// Running reports whether another node is known to run. A damaged data folder is condemned only if the nodes that
+	// run have a majority of each of its shards. It must not block. nil: no node is known to run.
 	Running func(node id.ID) bool
 
 	// Holders returns nodes that probably hold a shard of which this node has no replica, most likely ones first. The shard's

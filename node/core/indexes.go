@@ -166,7 +166,8 @@ func (c *Core) scan(_ context.Context, q *listing.Scan) (*listing.Scanned, error
 	return listing.MergeScanned(q, page), nil
 }
 
-// Origin is eventstream.Source.Origin, and the epoch of a hello. The pause is part of it, because restores up to 0.6.0 have drawn no lineage.
+// Origin is eventstream.Source.Origin, and the epoch of a hello. The pause is part of it, because restores up to 0.6.0
+// have drawn no lineage.
 func (c *Core) Origin() uint64 {
 	h := fnv.New64a()
 	_, _ = fmt.Fprint(h, c.host.ClusterID(), c.host.Lineage(), c.Actors.Config().Settings.GetPause().GetSince()) // a hash has no errors
