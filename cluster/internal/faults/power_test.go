@@ -3,6 +3,7 @@
 package faults_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -11,9 +12,11 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"golang.org/x/sys/unix"
 
 	"parley/cluster/internal/sim"
+	"parley/cluster/journal"
 	"parley/internal/testlevel"
 )
 
@@ -61,6 +64,12 @@ func TestFaultsPowerLossPlanted(t *testing.T) {
 		if lost, _ := g.check(l); lost > 0 {
 			t.Logf("found in round %d: %d lost of %d", i+1, lost, len(l.mu.acked))
 			return
+		}
+		for _, p := range g.nodes {
+			if err := journal.CheckBlocked(vfs.Default, filepath.Join(p.config.Dir, "data")); errors.Is(err, journal.ErrBlocked) {
+				t.Logf("found in round %d by node %s: %v", i+1, p.config.Name, err)
+				return
+			}
 		}
 	}
 	t.Errorf("not found in %d rounds", powerRounds)
