@@ -108,7 +108,7 @@ func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 				"within 64 ms", "1 node: 1.0, 6 nodes: 1.8 times the capacity, derived",
 				"0.66 times with three nodes each. |\n"+endMark+"bottom\n")
 			contains(t, pageFile, "| 2,000 | 5,000 | 250 | 20 ms to 20 ms in 3 runs |", tc.page)
-			sizing := contains(t, sizingFile, "| 2,000 | 5,000 | **2 cores and 2 GB** | 0.5 cores, 800 MB |", "0.15 cores, 300 MB")
+			sizing := contains(t, sizingFile, "| 2,000 | 5,000 | **2 cores and 2 GB** | 0.50 cores, 800 MB |", "0.15 cores, 300 MB")
 			if bytes.Contains(sizing, []byte("\n| 3,000 |")) || bytes.Contains(sizing, []byte("\n| 5,000 |")) {
 				t.Errorf("advice from a run that has not passed:\n%s", sizing)
 			}
