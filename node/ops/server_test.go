@@ -26,7 +26,7 @@ func newServer() *ops.Server {
 // localRequest returns a request from the node's own host.
 func localRequest(target string) *http.Request {
 	r := httptest.NewRequest("GET", target, nil)
-	r.RemoteAddr = "127.0.0.1:4000"
+	r.RemoteAddr, r.Host = "127.0.0.1:4000", "127.0.0.1:9090"
 	return r
 }
 

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/netip"
+	"net/url"
 	"strings"
 )
 
@@ -27,16 +28,32 @@ func requireToken(token string, next http.Handler) http.Handler {
 	})
 }
 
-// requireSameHost passes on the requests of other hosts only if they are for monitoring.
+// CommandHeader marks the requests of parley's commands. A web page cannot send a header whose name begins with "Sec-".
+const CommandHeader = "Sec-Parley-Command"
+
+// requireSameHost passes on the requests of other hosts, and of web pages in a browser of this host, only if they are for monitoring.
 func requireSameHost(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !isMonitoring(r) && !fromSameHost(r) {
+		switch {
+		case isMonitoring(r):
+		case !fromSameHost(r):
 			http.Error(w, "this node has no ops_token, so other hosts get only /metrics, /livez and /readyz: "+
 				"run the command on the node's host, or give all nodes an ops_token", http.StatusForbidden)
+			return
+		case mayComeFromWebPage(r):
+			http.Error(w, "this node has no ops_token, so this page is served only under localhost or an IP address: "+
+				"use one of them instead of the host name, or give all nodes an ops_token", http.StatusForbidden)
 			return
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+// mayComeFromWebPage reports whether a request could be DNS rebinding, in which a site points its own name at this host.
+func mayComeFromWebPage(r *http.Request) bool {
+	host := (&url.URL{Host: r.Host}).Hostname()
+	_, err := netip.ParseAddr(host)
+	return err != nil && !strings.EqualFold(host, "localhost") && r.Header.Get(CommandHeader) == ""
 }
 
 func isMonitoring(r *http.Request) bool {

@@ -7,6 +7,8 @@ import (
 	"net/http/httptest"
 	"net/netip"
 	"testing"
+
+	"parley/node/ops"
 )
 
 func TestTokenGuardsAllButMonitoring(t *testing.T) {
@@ -60,11 +62,35 @@ func TestWithoutATokenOtherHostsGetOnlyMonitoring(t *testing.T) {
 		local := net.TCPAddrFromAddrPort(netip.MustParseAddrPort(tt.to))
 		ctx := context.WithValue(t.Context(), http.LocalAddrContextKey, local)
 		r, w := httptest.NewRequestWithContext(ctx, "GET", tt.path, nil), httptest.NewRecorder() // uses no socket
-		r.RemoteAddr = tt.from
+		r.RemoteAddr, r.Host = tt.from, tt.to
 		r.Header.Set("X-Forwarded-For", "127.0.0.1")
 		r.Header.Set("Authorization", "Bearer ")
 		if h.ServeHTTP(w, r); w.Code != tt.want {
 			t.Errorf("%s from %s to %s: %d, want %d", tt.path, tt.from, tt.to, w.Code, tt.want)
+		}
+	}
+}
+
+func TestWithoutATokenWebPagesGetOnlyMonitoring(t *testing.T) {
+	s := newServer()
+	s.More = map[string]http.HandlerFunc{"GET /cluster": func(http.ResponseWriter, *http.Request) {}}
+	h := s.Handler()
+	for _, tt := range []struct {
+		host, path, command string
+		want                int
+	}{
+		{"site.example:9090", "/cluster", "", 403},
+		{"localhost.site.example", "/debug/pprof/cmdline", "", 403},
+		{"site.example:9090", "/metrics", "", 200},
+		{"node1.example:9090", "/cluster", "1", 200},
+		{"localhost:9090", "/cluster", "", 200},
+		{"[::1]:9090", "/cluster", "", 200},
+	} {
+		r, w := localRequest(tt.path), httptest.NewRecorder()
+		r.Host = tt.host
+		r.Header.Set(ops.CommandHeader, tt.command)
+		if h.ServeHTTP(w, r); w.Code != tt.want {
+			t.Errorf("%s under the name %s: %d, want %d", tt.path, tt.host, w.Code, tt.want)
 		}
 	}
 }
