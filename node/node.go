@@ -364,6 +364,9 @@ func (n *Node) serveOps() {
 	n.opsServer = &ops.Server{Checks: &n.checks, Log: n.log, Version: n.opts.Version, Token: n.conf.OpsToken, Started: make(chan struct{})}
 	n.opsServer.Early = map[string]http.HandlerFunc{
 		"POST " + admin.InitPath: admin.OperatorPage(n.operatorKey, n.initCentre),
+		"POST " + admin.RunningPath: admin.OperatorPage(n.operatorKey, func(context.Context, admin.OperatorRequest) (any, error) {
+			return struct{}{}, nil
+		}),
 	}
 	if n.opts.Ops == nil {
 		return

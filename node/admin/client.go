@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"parley/node/ops"
 )
 
 // Client sends requests to a running node.
@@ -21,8 +23,12 @@ type Client struct {
 // direct ignores HTTP_PROXY, because the token and the data of backups must not pass a proxy.
 var direct = &http.Client{Transport: &http.Transport{IdleConnTimeout: time.Minute}}
 
+// TokenError says that a node requires another token than the client has.
+type TokenError struct{ error }
+
 // do sends a request with the token. If the node refuses the token, the response has an explanation for the operator as its body.
 func (c Client) do(req *http.Request) (*http.Response, error) {
+	req.Header.Set(ops.CommandHeader, "1")
 	problem := "requires a token: set PARLEY_OPS_TOKEN to its ops_token, or give its configuration file with --config"
 	if c.Token != "" {
 		problem = "refuses the token: PARLEY_OPS_TOKEN, or ops_token in the file of --config, must be the node's ops_token"
@@ -73,6 +79,8 @@ func (c Client) callWithin(ctx context.Context, most time.Duration, method, path
 			return fmt.Errorf("the node at %s is not part of a cluster: start it with parley serve, so that other nodes can join it", c.Addr)
 		}
 		return fmt.Errorf("the node at %s is not part of a cluster, or its version of parley does not have this command: check with parley cluster status", c.Addr)
+	case resp.StatusCode == http.StatusUnauthorized:
+		return TokenError{errors.New(string(text))}
 	case resp.StatusCode >= 300:
 		return errors.New(strings.TrimSpace(string(text)))
 	case out == nil:

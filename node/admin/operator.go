@@ -68,6 +68,9 @@ type PauseStatus struct {
 // InitPath is the page with which parley init asks a node without data to create a centre.
 const InitPath = "/admin/init"
 
+// RunningPath is the page with which a node confirms, from the start of its process, that it runs on a data folder.
+const RunningPath = "/admin/running"
+
 // InitStatus is the answer of POST /admin/init.
 type InitStatus struct {
 	Waiting string `json:"waiting,omitempty"` // why the node has no centre yet; empty: it has one

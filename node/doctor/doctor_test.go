@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"context"
 	"errors"
 	"net"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/node/admin"
 	"parley/node/config"
 	"parley/node/datadir"
 	"parley/node/keystore"
@@ -49,7 +51,7 @@ func TestANodeThatWaitsForItsCentreRuns(t *testing.T) {
 	conf := config.Default()
 	conf.Data = t.TempDir()
 	pages := http.NewServeMux()
-	pages.HandleFunc("GET /livez", func(http.ResponseWriter, *http.Request) {})
+	pages.HandleFunc("POST "+admin.RunningPath, admin.OperatorPage("key", func(context.Context, admin.OperatorRequest) (any, error) { return nil, nil }))
 	waiting := httptest.NewServer(pages)
 	defer waiting.Close()
 	if err := datadir.WriteOperator(conf.Data, datadir.Operator{Ops: waiting.URL, Key: "key"}); err != nil {
@@ -57,6 +59,14 @@ func TestANodeThatWaitsForItsCentreRuns(t *testing.T) {
 	}
 	if !isLive(t.Context(), conf) {
 		t.Error("it does not count as running")
+	}
+	other := config.Default()
+	other.Data = t.TempDir()
+	if err := datadir.WriteOperator(other.Data, datadir.Operator{Ops: waiting.URL, Key: "of a killed node"}); err != nil {
+		t.Fatal(err)
+	}
+	if isLive(t.Context(), other) {
+		t.Error("a killed node counts as running, because another one has its port")
 	}
 	waiting.Close()
 	if isLive(t.Context(), conf) {

@@ -36,10 +36,14 @@ func askServices(ctx context.Context, c config.Config) (all []admin.Service, _ e
 	return all, err
 }
 
-// isLive reports whether a node runs on the data folder, even if it does not serve yet.
+// isLive reports whether a node runs on the data folder, even if it does not serve yet. A killed node leaves its address in the
+// folder, and another node may listen there now, so the node must accept the folder's key. Without the node's token that cannot be asked.
 func isLive(ctx context.Context, c config.Config) bool {
 	node, err := datadir.ReadOperator(c.Data)
-	return err == nil && admin.Client{Addr: node.Ops}.Call(ctx, http.MethodGet, "/livez", nil, nil) == nil
+	if err == nil {
+		err = admin.Client{Addr: node.Ops, Token: c.OpsToken}.Call(ctx, http.MethodPost, admin.RunningPath, admin.OperatorRequest{Key: node.Key}, nil)
+	}
+	return err == nil || errors.As(err, new(admin.TokenError))
 }
 
 // examineNetwork tries the proxy, the buckets and the services. It uses the given settings, and not those of the running node, so that
