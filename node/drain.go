@@ -55,6 +55,17 @@ func (n *Node) leave() error {
 // DrainOrder is what operators have ordered a node to hand over. The zero value is nothing.
 type DrainOrder struct{ ordered, leaving bool }
 
+// state returns what a healthy node with this order tells the others.
+func (o DrainOrder) state() member.State {
+	switch {
+	case o.leaving:
+		return member.Leaving
+	case o.ordered:
+		return member.Draining
+	}
+	return member.Serving
+}
+
 // DrainOrder returns the order that is in effect, or that was when the node stopped.
 func (n *Node) DrainOrder() DrainOrder {
 	if n.peers == nil {
@@ -84,13 +95,7 @@ func (n *Node) changeDrain(change func(*drainState)) error {
 	d.Lock()
 	defer d.Unlock()
 	n.changeRefusal(change)
-	state := member.Serving
-	switch {
-	case d.leaving:
-		state = member.Leaving
-	case d.ordered || d.health.Eviction != health.None:
-		state = member.Draining
-	}
+	state := DrainOrder{ordered: d.ordered || d.health.Eviction != health.None, leaving: d.leaving}.state()
 	return n.peers.members.Load().Set(func(i *member.Info) { i.State, i.Health = state, d.health.Health })
 }
 

@@ -115,7 +115,7 @@ func (p *peers) join(ctx context.Context, m discovery, secret member.Secret) err
 	if _, err := io.ReadFull(p.opts.Rand, run[:]); err != nil {
 		return err
 	}
-	state, birth := member.Serving, secret.Fingerprint()
+	state, birth := p.opts.Drain.state(), secret.Fingerprint()
 	if secret == (member.Secret{}) {
 		state, birth = member.Joining, 0
 	}
@@ -198,7 +198,7 @@ func (p *peers) serving(host *replica.Host) error {
 	go p.members.Load().WatchClock(moving, p.requests)
 	return p.members.Load().Set(func(i *member.Info) {
 		s := secretOf(host)
-		i.Birth, i.Recovered, i.State = s.Fingerprint(), s.Recovered, member.Serving
+		i.Birth, i.Recovered, i.State = s.Fingerprint(), s.Recovered, p.opts.Drain.state()
 	})
 }
 
