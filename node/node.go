@@ -170,7 +170,7 @@ func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) 
 		n.log.Warn(note)
 	}
 	n.checks.Note("pause", n.pauseNote)
-	n.publishOperatorKey()
+	close(n.opsServer.Started) // not earlier, because parley admin resume must find the pause
 	if err := n.repeatRevocations(ctx); err != nil {
 		return errors.Join(fmt.Errorf("repeat the revocations since the backup: %w", err), n.Stop())
 	}
@@ -214,6 +214,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 	if err != nil {
 		return err
 	}
+	n.publishOperatorKey() // parley doctor must find a node that waits for its majority
 	if err := n.openCore(store, registry); err != nil {
 		if n.replicas == nil { // otherwise they have closed the store
 			err = errors.Join(err, store.Close())
@@ -356,7 +357,6 @@ func (n *Node) startAdmin(registry *ops.Registry) {
 	for pattern, page := range n.opsServer.More {
 		n.opsServer.More[pattern] = n.app.Gateway.Recovering(page).ServeHTTP
 	}
-	close(n.opsServer.Started)
 }
 
 // serveOps answers on the operations port, at first only with health and profiles.

@@ -68,7 +68,7 @@ type PauseStatus struct {
 // InitPath is the page with which parley init asks a node without data to create a centre.
 const InitPath = "/admin/init"
 
-// RunningPath is the page with which a node confirms, from the start of its process, that it runs on a data folder.
+// RunningPath is the page with which a node confirms that it runs on a data folder, also before it serves.
 const RunningPath = "/admin/running"
 
 // InitStatus is the answer of POST /admin/init.
