@@ -18,6 +18,7 @@ import (
 	"github.com/google/pprof/profile"
 
 	"parley/internal/backoff"
+	"parley/node/ops"
 )
 
 // Profiles saves profiles of a server while it is measured. Its methods do nothing if it is nil.
@@ -185,6 +186,7 @@ func Get(ctx context.Context, url string, into io.Writer) error {
 	if err != nil {
 		return err
 	}
+	req.Header.Set(ops.CommandHeader, "1")
 	answer, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return err
