@@ -46,7 +46,8 @@ groups:
       # they do without a leader of shard 0, the leaders of the other shards serve nobody.
       - record: parley:unavailable:ratio
         expr: >-
-          min by (cluster, namespace, job) (parley_node_unconfirmed) == 1
+          sum by (cluster, namespace, job) (parley_node_unconfirmed)
+            / count by (cluster, namespace, job) (parley_node_unconfirmed or parley_replica_leaders) == 1
           or parley:probe_failed:ratio2m > parley:leaderless:ratio
           or parley:leaderless:ratio
           or parley:probe_failed:ratio2m

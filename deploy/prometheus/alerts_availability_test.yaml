@@ -179,6 +179,15 @@ tests:
     promql_expr_test:
       - {expr: 'round(100 * parley:unavailable:ratio)', eval_time: 1m, exp_samples: [{labels: '{job="parley"}', value: 10}]}
       - {expr: 'round(100 * parley:unavailable:ratio)', eval_time: 2m, exp_samples: [{labels: '{job="parley"}', value: 100}]}
+  - name: the only upgraded node refuses callers
+    interval: 15s
+    input_series:
+      - {series: 'parley_replica_leaders{job="parley", instance="a"}', values: "0x8"}
+      - {series: 'parley_cluster_shards{job="parley", instance="a"}', values: "10x8"}
+      - {series: 'parley_node_unconfirmed{job="parley", instance="a"}', values: "1x8"}
+      - {series: 'parley_replica_leaders{job="parley", instance="b"}', values: "10x8"}
+    promql_expr_test:
+      - {expr: 'parley:unavailable:ratio + 0', eval_time: 1m, exp_samples: [{labels: '{job="parley"}', value: 0}]}
   - name: a node refuses callers while all nodes answer, and then because another one is down
     interval: 15s
     input_series:
