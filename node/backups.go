@@ -45,6 +45,7 @@ type backupSchedule struct {
 	shipper  *backup.Shipper // nil without backup.continuous
 	done     time.Time       // the latest due time that has its backup
 	savedSeq uint64          // of the register when the list of erasures was last saved
+	counted  string          // the backup whose missing attachments the status shows
 	checked  atomic.Bool     // the destination has passed Recipients.Check
 	failures sync.Map        // the error of each step that fails at present, by the step's message
 
@@ -88,6 +89,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 		running.Go(func() { s.repeat(ctx, backupPoll, s.keepLogOpen, "the stored log cannot be recorded for receipts") })
 	}
 	running.Go(func() { s.repeat(ctx, backups, s.backUp, "the scheduled backup has failed") })
+	running.Go(func() { s.repeat(ctx, backups, s.countMissing, "the newest backup cannot be read") })
 	running.Go(func() {
 		s.repeat(ctx, lists, s.saveErasures, "the list of erasures beside the backups cannot be updated")
 	})
@@ -265,7 +267,6 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 		return err
 	default:
 		n.log.Info("the scheduled backup is complete", "backup", backup.Location(o.To, made.Name), "removed", made.Removed)
-		s.noteMissing(len(made.Missing))
 		if err := errors.Join(made.RecordErr, made.PruneErr, made.Warning); err != nil {
 			n.log.Warn("the scheduled backup needs attention", "err", err)
 		}
@@ -276,16 +277,36 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 	return nil
 }
 
-// noteMissing shows in the status that the last backup lacks attachments, until a backup has all of them.
-func (s *backupSchedule) noteMissing(attachments int) {
-	const lacks = "the last scheduled backup lacks attachments that no node has"
-	if attachments == 0 {
-		s.failures.Delete(lacks)
-		return
+// countMissing shows in the status that the newest backup in the destination lacks attachments. It reads the number from
+// the destination, because another node or an earlier process may have made that backup.
+func (s *backupSchedule) countMissing(ctx context.Context) error {
+	const lacks = "the newest backup lacks attachments that no node has"
+	head, err := s.node.registerHead(ctx)
+	if err != nil {
+		return nil // the register is unavailable only while its shard has no leader
 	}
-	err := fmt.Errorf("%d. Copy older backups before they are removed. parley backup verify names the files", attachments)
-	s.node.log.Warn(lacks, "err", err)
-	s.failures.Store(lacks, err)
+	var newest *era.Backup
+	for _, b := range head.GetBackups() {
+		if r := (admin.BackupRecord{Name: b.Name, Path: b.Path}); !b.Log && r.Finished() && r.In(s.opts.To) && b.At >= newest.GetAt() {
+			newest = b
+		}
+	}
+	if newest == nil || newest.Name == s.counted {
+		return nil
+	}
+	missing, err := backup.CountMissing(ctx, s.opts.To, newest.Name)
+	if err != nil {
+		return err
+	}
+	s.counted = newest.Name
+	if missing == 0 {
+		s.failures.Delete(lacks)
+		return nil
+	}
+	advice := fmt.Errorf("%d. Copy older backups before they are removed. parley backup verify names the files", missing)
+	s.node.log.Warn(lacks, "err", advice)
+	s.failures.Store(lacks, advice)
+	return nil
 }
 
 func (s *backupSchedule) saveErasures(ctx context.Context) error {

@@ -11,6 +11,7 @@ import (
 	"hash/fnv"
 	"io"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -276,6 +277,11 @@ func (w *ChunkWriter) Finish(m Manifest) error {
 	text, err := m.encode()
 	if err != nil {
 		return err
+	}
+	if n := len(w.contents.Missing); n > 0 {
+		if err := w.put(w.ctx, w.name+"/"+missingName, []byte(strconv.Itoa(n))); err != nil {
+			return err
+		}
 	}
 	for _, f := range []struct {
 		name string

@@ -13,6 +13,7 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -30,6 +31,7 @@ const (
 	startedName  = "STARTED"
 	listName     = "CHUNKS"
 	contentsName = "CONTENTS"
+	missingName  = "MISSING"
 )
 
 // maxObject bounds the size of a chunk, which is at most an attachment of 1 GiB, and of a list of chunks.
@@ -56,6 +58,18 @@ func (c *Chunked) folder(backup string) string {
 		return chunksName
 	}
 	return backup + "/" + chunksName
+}
+
+// CountMissing returns how many attachments a chunked backup lacks. It needs no key.
+func CountMissing(ctx context.Context, d Destination, backup string) (int, error) {
+	text, err := d.Get(ctx, backup+"/"+missingName)
+	if errors.Is(err, fs.ErrNotExist) {
+		return 0, nil
+	}
+	if err != nil {
+		return 0, err
+	}
+	return strconv.Atoi(string(text))
 }
 
 // contents is what a chunked backup consists of. It is encrypted like the chunks.
