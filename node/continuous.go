@@ -82,11 +82,12 @@ const compareLogWithin = 3 * time.Second
 // stopRolledBack ends the node, because its data is older than the continuous backup. It would serve without
 // acknowledged messages, erasures and revocations.
 func (n *Node) stopRolledBack(until time.Time, cause error) {
-	n.replicas.StopOutdated(fmt.Errorf("the continuous backup in %s has changes until %s that this cluster lacks (%w). "+
+	n.replicas.StopRolledBack(fmt.Errorf("the continuous backup in %s has changes until %s that this cluster lacks (%w). "+
 		"Either an older copy of a data folder was put back, or a copy of the folder has run with the same backup.to. "+
-		"To get these changes, put the newest folder back, or run parley restore with --until latest into an empty folder. "+
+		"To get these changes, put the newest folder back, recover a stopped node that has them, "+
+		"or run parley restore with --until latest into an empty folder. "+
 		"To continue without them, set backup.to to a new place, and delete the file %s in the data folder",
-		n.backupLocation(), backup.TimeText(until), cause, journal.Outdated))
+		n.backupLocation(), backup.TimeText(until), cause, journal.RolledBack))
 }
 
 // lostBackupsNoteFor is how long a node warns that the destination has lost its backups. The new backup does

@@ -29,10 +29,10 @@ type request struct {
 }
 
 type answer struct {
-	Claims []replica.Claim
-	Runs   []journal.Run
-	Gone   []uint16 // shards of which the node does not have the entries
-	Forked []uint16 // those of Gone in which the node has another entry at the position that the entries should follow
+	Claims   []replica.Claim
+	Runs     []journal.Run
+	Gone     []uint16 // shards of which the node does not have the entries
+	Diverged []uint16 // those of Gone in which the node has another entry at the position that the entries should follow
 }
 
 // reply is the answer of a node, or the reason why there is none.

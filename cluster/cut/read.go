@@ -122,7 +122,7 @@ func (r *reading) from(ctx context.Context, node id.ID, wanted func(shard int) b
 		for _, shard := range got.Gone {
 			r.gone[shard] = r.gone[shard] || r.cut.leaders[shard] == node
 		}
-		for _, shard := range got.Forked {
+		for _, shard := range got.Diverged {
 			if r.cut.leaders[shard] == node {
 				r.rolledBack = fmt.Errorf("%w: shard %d has another entry %d", ErrRolledBack, shard, r.at[shard].Index)
 			}
@@ -150,7 +150,7 @@ func (c *Cutter) entries(spans []span) (a answer, err error) {
 		case errors.Is(err, journal.ErrCompacted):
 			a.Gone = append(a.Gone, s.Shard)
 		case errors.Is(err, journal.ErrDiverged):
-			a.Gone, a.Forked = append(a.Gone, s.Shard), append(a.Forked, s.Shard)
+			a.Gone, a.Diverged = append(a.Gone, s.Shard), append(a.Diverged, s.Shard)
 		case !errors.Is(err, journal.ErrUnavailable) && !errors.Is(err, journal.ErrNotHeld):
 			return answer{}, err
 		}

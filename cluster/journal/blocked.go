@@ -15,11 +15,12 @@ type BlockReason string
 
 // Reasons to block a folder.
 const (
-	Outdated BlockReason = "OUTDATED" // the folder, or its cluster, lacks entries that were acknowledged
-	Forked   BlockReason = "FORKED"   // the folder has committed entries that the leader of a shard lacks
+	Outdated   BlockReason = "OUTDATED"   // the folder lacks entries that its node has acknowledged
+	Forked     BlockReason = "FORKED"     // the folder has committed entries that the leader of a shard lacks
+	RolledBack BlockReason = "ROLLEDBACK" // the cluster lacks entries that its continuous backup has
 )
 
-var blockReasons = [...]BlockReason{Outdated, Forked}
+var blockReasons = [...]BlockReason{Outdated, Forked, RolledBack}
 
 // ErrBlocked is returned if a folder is opened after Store.Block.
 var ErrBlocked = errors.New("journal: data folder refused")
@@ -33,21 +34,27 @@ func (s *Store) Block(reason BlockReason, text string) error {
 // CheckBlocked returns ErrBlocked, with the cause and the remedy, if the folder is blocked.
 func CheckBlocked(fs vfs.FS, dir string) error {
 	for _, reason := range blockReasons {
-		text, found, err := readMark(fs, dir, string(reason))
-		if err != nil {
+		if err := reason.Check(fs, dir); err != nil {
 			return err
-		}
-		if found {
-			return fmt.Errorf("%w because of %s: %s", ErrBlocked, fs.PathJoin(dir, string(reason)), strings.TrimSpace(text))
 		}
 	}
 	return nil
 }
 
-// unblock removes the files that Block has written.
+// Check is CheckBlocked for this reason alone.
+func (reason BlockReason) Check(fs vfs.FS, dir string) error {
+	text, found, err := readMark(fs, dir, string(reason))
+	if err != nil || !found {
+		return err
+	}
+	return fmt.Errorf("%w because of %s: %s", ErrBlocked, fs.PathJoin(dir, string(reason)), strings.TrimSpace(text))
+}
+
+// unblock removes the marks that no longer hold after a recovery. RolledBack is not among them, because a recovery does
+// not bring back what only the backup has.
 func (s *Store) unblock() error {
-	for _, reason := range blockReasons {
-		err := s.fs.Remove(s.fs.PathJoin(s.opts.Dir, string(reason)))
+	for _, name := range []string{string(Outdated), string(Forked), RemovedName} {
+		err := s.fs.Remove(s.fs.PathJoin(s.opts.Dir, name))
 		if err != nil && !oserror.IsNotExist(err) {
 			return fmt.Errorf("journal: unblock the folder: %w", err)
 		}

@@ -32,6 +32,7 @@ type Host struct {
 	eraser      eraser
 	budget      budget
 	logFork     sync.Once
+	block       sync.Once // several workers find an older folder at the same time
 
 	started  atomic.Bool
 	closing  atomic.Bool // no new proposals are accepted

@@ -32,17 +32,19 @@ func (g *group) stopIfOutdated() {
 	}
 }
 
-// StopOutdated stops the host and blocks its data folder, because the cluster lacks changes that were acknowledged.
-// cause includes the remedy.
-func (h *Host) StopOutdated(cause error) { h.blockFolder(journal.Outdated, cause) }
+// StopRolledBack stops the host and blocks its data folder, because the cluster lacks changes that its continuous backup
+// has. cause includes the remedy.
+func (h *Host) StopRolledBack(cause error) { h.blockFolder(journal.RolledBack, cause) }
 
 // blockFolder blocks the data folder and stops the host. cause includes the remedy.
 func (h *Host) blockFolder(reason journal.BlockReason, cause error) {
 	if h.failed() {
 		return
 	}
-	if err := h.Store.Block(reason, cause.Error()); err != nil {
-		h.opts.Logger.Error("the folder is not marked", "err", err)
-	}
+	h.block.Do(func() {
+		if err := h.Store.Block(reason, cause.Error()); err != nil {
+			h.opts.Logger.Error("the folder is not marked", "err", err)
+		}
+	})
 	h.fatal(fmt.Errorf("%w: %w", journal.ErrBlocked, cause))
 }

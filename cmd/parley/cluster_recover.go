@@ -47,6 +47,9 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	case !made:
 		return fmt.Errorf("%s contains no data of a node: give the data folder of the remaining node with --data", conf.Data)
 	}
+	if err := journal.RolledBack.Check(vfs.Default, conf.Data); err != nil { // a recovery would make the older state the latest one of the backup
+		return err
+	}
 	log, err := ops.NewLogger(s.Err, conf.Log.Format, conf.Log.Level)
 	if err != nil {
 		return err
@@ -64,12 +67,14 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	outdated := journal.Outdated.Check(vfs.Default, conf.Data) != nil
 	r, err := recovery.Run(ctx, recovery.Options{Config: conf, Store: store, DryRun: c.DryRun, Now: wallClock, Rand: rand.Reader, Logger: log})
 	err = errors.Join(err, store.Close())
 	_, notGiven := datadir.GiveToOwner(conf.Data) // a dry run writes files too
 	if err = errors.Join(err, notGiven); err != nil {
 		return err
 	}
+	r.Outdated = outdated
 	if c.JSON {
 		return writeJSON(s.Out, r)
 	}
@@ -105,6 +110,9 @@ func printRecovery(w io.Writer, r *recovery.Report) error {
 All of this data is kept, including entries after "committed up to" that may never have been acknowledged. Data that %s
 acknowledged without this node is lost with them.
 `, r.Data, len(r.Shards), stamp(last), others)
+	if r.Outdated {
+		fmt.Fprintln(w, "This folder is marked as OUTDATED: it certainly lacks changes that were acknowledged. Prefer a newer folder or a backup.")
+	}
 	if r.Files > 0 {
 		fmt.Fprintf(w, "%d attachments that messages refer to are missing. They are lost unless an old disk still has them.\n", r.Files)
 	}

@@ -34,6 +34,8 @@ type Report struct {
 	Shards []replica.ShardSurvey `json:"shards"`
 	Files  int                   `json:"files"` // attachments that are named and missing
 	Done   bool                  `json:"done"`
+
+	Outdated bool `json:"outdated,omitempty"` // the folder had the mark journal.Outdated
 }
 
 // LostNode is another node of the old cluster.
