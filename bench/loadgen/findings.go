@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -17,6 +18,9 @@ const fewArrivals = 100
 
 // findings explains a result in sentences. missed has the thresholds that it has not kept.
 func (r *Result) findings(missed []Threshold) (all []string) {
+	if r.BelowDay != "" {
+		all = append(all, r.BelowDay)
+	}
 	late := slices.ContainsFunc(missed, func(t Threshold) bool { return t.Figure == generator })
 	if late && r.Arrivals > 0 || r.RefusedBy[people.OutOfConnections] > 0 {
 		all = append(
@@ -32,9 +36,11 @@ func (r *Result) findings(missed []Threshold) (all []string) {
 			r.unserved(), r.Arrivals, r.Abandoned, r.StillWaiting))
 	}
 	for _, code := range slices.Sorted(maps.Keys(r.RefusedBy)) {
+		text := fmt.Sprintf("Attempts that were refused with %s: %d.", code, r.RefusedBy[code])
 		if why := refusalCauses[code]; why != "" {
-			all = append(all, fmt.Sprintf("%d attempts were refused with %s: %s.", r.RefusedBy[code], code, why))
+			text += " The cause: " + why + "."
 		}
+		all = append(all, text)
 	}
 	if r.Arrivals*int64(r.Of) < fewArrivals*int64(len(r.Parts)) || r.Messages < r.Finished {
 		all = append(
@@ -71,8 +77,8 @@ func (s Sample) exceeds(t Threshold) (known, beyond bool) {
 	return s.P99[t.Figure] > 0, s.P99[t.Figure] >= t.Limit
 }
 
-// exceededAt returns the first second from which three of five values miss a threshold, or else the first that does.
-// It is -1 if there is none.
+// exceededAt returns the first second from which three of five values miss a threshold. Otherwise it returns the worst
+// second of a latency, and the first bad one of another figure. It is -1 if there is none.
 func (r *Result) exceededAt(t Threshold) int {
 	var seconds []int
 	var beyond []bool
@@ -87,10 +93,20 @@ func (r *Result) exceededAt(t Threshold) int {
 			return seconds[i]
 		}
 	}
-	if i := slices.Index(beyond, true); i >= 0 {
-		return seconds[i]
+	worst := -1
+	for i, second := range seconds {
+		if beyond[i] && (worst < 0 || r.Timeline[second].P99[t.Figure] > r.Timeline[worst].P99[t.Figure]) {
+			worst = second
+		}
 	}
-	return -1
+	if worst < 0 && t.Figure == abandoned && r.StillWaiting > 0 { // nobody has given up, so find when the last queue began
+		for second := len(r.Timeline) - 1; second >= 0 && (worst < 0 || r.Timeline[second].Waiting > 0); second-- {
+			if r.Timeline[second].Waiting > 0 {
+				worst = second
+			}
+		}
+	}
+	return worst
 }
 
 // busyPercent is the use of its cores from which a node is named as the cause.
@@ -157,9 +173,9 @@ func (r *Result) delayedSince(second int) int {
 
 // gap is a period in which clients were cut off, could not connect or had to wait, or in which a node died.
 type gap struct {
-	from, to int // seconds
-	Sample       // their sum
-	died     []string
+	from, to int      // seconds
+	Sample            // their sum
+	died     []string // a clause for each node that died
 }
 
 // calmSeconds is the time without a sign of a gap that ends one.
@@ -171,7 +187,7 @@ func (r *Result) findGaps() (all []gap) {
 		var died []string
 		for _, n := range s.Nodes {
 			if n.Gone && wasAlive[n.Name] {
-				died = append(died, n.Name)
+				died = append(died, fmt.Sprintf(" the node %s was gone by %s,", n.Name, clock(second)))
 			}
 			wasAlive[n.Name] = !n.Gone
 		}
@@ -195,6 +211,7 @@ func (r *Result) findGaps() (all []gap) {
 }
 
 // longestPause returns the most seconds in a row of a gap that had open conversations and no delivered message.
+// People also pause by themselves, so the result is at most the longest delay.
 func (r *Result) longestPause(g gap) (longest int) {
 	seconds := 0
 	for _, s := range r.Timeline[g.from : g.to+1] {
@@ -204,17 +221,14 @@ func (r *Result) longestPause(g gap) (longest int) {
 		}
 		longest = max(longest, seconds)
 	}
-	return longest
+	return min(longest, int(math.Ceil(max(g.SlowestAck, g.Away)/1000)))
 }
 
 func (r *Result) gaps() (all []string) {
 	const most = 5
 	gaps := r.findGaps()
 	for _, g := range gaps[:min(len(gaps), most)] {
-		text := fmt.Sprintf("Gap at %s:", clock(g.from))
-		if g.died != nil {
-			text += fmt.Sprintf(" the node %s was gone,", strings.Join(g.died, " and "))
-		}
+		text := fmt.Sprintf("Gap from %s to %s:%s", clock(g.from), clock(g.to+1), strings.Join(g.died, ""))
 		if pause := r.longestPause(g); pause > 1 {
 			text += fmt.Sprintf(" no message got through for %d s,", pause)
 		}

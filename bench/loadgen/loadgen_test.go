@@ -165,7 +165,7 @@ func TestVerdictOfParts(t *testing.T) {
 		"acknowledgement, at 0:05, with 10 arrivals a second and 0 open conversations. The busiest node was b, at 95 %")
 	wantText(t, merged(t, someResult(1, generator), someResult(2)), "The generator was the limit")
 	wantText(
-		t, merged(t, dying, someResult(2)), "Gap at 0:03: the node a was gone, 30 clients were cut off for up to 1.5 s",
+		t, merged(t, dying, someResult(2)), "Gap from 0:03 to 0:07: the node a was gone by 0:06, 30 clients were cut off for up to 1.5 s",
 	)
 	wantText(t, merged(t, someResult(1)), "FAILED: Test, parts [1] of 2")
 	wantText(t, merged(t, someResult(1), late), "FAILED")
@@ -256,5 +256,50 @@ func TestCopiedDialoguesKeepTheMeanLength(t *testing.T) {
 	s.Pace = time.Second
 	if got := s.dialoguesOf(past.length(chatLength{})).duration(); got != 20*time.Second {
 		t.Errorf("with the scenario's own pace, a chat takes %v", got)
+	}
+}
+
+func TestAPauseOfThePeopleIsNoStall(t *testing.T) {
+	r := someResult(1)
+	for i := range r.Timeline {
+		r.Timeline[i].Open = 1
+	}
+	r.Timeline[3].Slow, r.Timeline[3].SlowestAck, r.Timeline[8].FailedConnections = 1, 2600, 1
+	wantText(t, r.gaps(), "Gap from 0:00 to 0:09: no message got through for 3 s,")
+}
+
+func TestWhatGaveWayIsNotAnEarlierBlip(t *testing.T) {
+	r := someResult(1)
+	r.Timeline[1].P99[acknowledgement], r.Timeline[8].P99[acknowledgement] = 180, 7500
+	wantText(t, r.firstToGiveWay(r.Thresholds), "acknowledgement, at 0:08,")
+}
+
+func TestCustomersWhoStillWaitNeedMoreAgents(t *testing.T) {
+	r := someResult(1)
+	r.StillWaiting = 4
+	for _, second := range []int{1, 6, 7, 8} {
+		r.Timeline[second].Waiting = 4
+	}
+	for i := range r.Timeline {
+		r.Timeline[i].Nodes, r.Timeline[i].P99[wait] = nil, 2
+	}
+	found := r.firstToGiveWay([]Threshold{{Figure: abandoned, Limit: 1}})
+	wantText(t, found, "abandoned, at 0:06,")
+	wantText(t, found, "it takes more agents")
+}
+
+func TestStagesMustReachTheirLoad(t *testing.T) {
+	sh := shape{Shape: fixture.EvenShape(2, 1), day: []float64{0, 0.1}}
+	for stages, want := range map[string]string{
+		"[{ramp: 10s, rate: peak}, {hold: 10s}]":           "open chats that the rate peak leads to",
+		"[{ramp: 10s, rate: peak}, {hold: 10m}]":           "<nil>",
+		"[{hold: 1m, rate: 2/m}, {spike: 5s, rate: peak}]": "<nil>",
+		"[{replay: 10s}]": "less than one conversation",
+	} {
+		s, err := Read(write(t, "copy: {day: today}\nstages: "+stages))
+		if err != nil {
+			t.Fatal(err)
+		}
+		wantText(t, sh.checkStages(s), want)
 	}
 }

@@ -33,6 +33,7 @@ type Result struct {
 	Seconds   float64   `json:"seconds"`
 	Target    string    `json:"target"`              // the cluster, and what was copied from it
 	Unchecked string    `json:"unchecked,omitempty"` // why the conversations were not read again
+	BelowDay  string    `json:"below_day,omitempty"` // the warning that the scenario has less load than its copied day
 	Agents    int       `json:"agents"`
 
 	Counts

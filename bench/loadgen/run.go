@@ -109,9 +109,14 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 			return sh, fmt.Errorf("copy the centre: %w", err)
 		}
 	}
+	if err := sh.checkStages(r.Scenario); err != nil {
+		return sh, err
+	}
 	if sh.day != nil {
-		sh.origin += " " + sh.compareWithDay(r.Scenario)
-		r.Progress(sh.origin, 0, 0)
+		var comparison string
+		comparison, r.result.BelowDay = sh.compareWithDay(r.Scenario)
+		sh.origin += " " + comparison
+		r.Progress(strings.TrimSpace(sh.origin+" "+r.result.BelowDay), 0, 0)
 	}
 	r.result.Target = "The cluster was a temporary one on the generator's machine."
 	if r.Borrowed {
@@ -150,8 +155,12 @@ func (r *run) check(s shape, limit int) error {
 		return fmt.Errorf("%w. With --part, several generators share the load", err)
 	}
 	whole := r.schedule.duration()
-	r.Progress(fmt.Sprintf("%s: about %.0f conversations in %s, up to %.0f at a time. %d agents have room for %.0f.",
-		r.Name, r.schedule.until(whole.Seconds()), formatDuration(whole), needed, len(s.Agents), places), 0, 0)
+	plan := fmt.Sprintf("%s: this generator plays about %.0f conversations in %s, up to %.0f at a time. %d agents have room for %.0f.",
+		r.Name, r.schedule.until(whole.Seconds()), formatDuration(whole), needed, len(s.Agents), places)
+	if needed > places {
+		plan += " That is too little, so customers will wait. The key agents sets their number."
+	}
+	r.Progress(plan, 0, 0)
 	return nil
 }
 

@@ -54,7 +54,8 @@ func TestAFrozenNodeFails(t *testing.T) {
 		wantFailed(t, r, acknowledgement, delivery, availability)
 		wantSlowest(t, r, delivery, 3*time.Second)
 		wantText(t, report, "First to give way: availability, at 0:04,")
-		wantText(t, report, "Gap at 0:04: no message got through for ")
+		wantText(t, report, "Gap from 0:04 to ")
+		wantText(t, report, ": no message got through for ")
 	})
 }
 
@@ -63,7 +64,8 @@ func TestAFreezeThatOutlastsTheStagesFails(t *testing.T) {
 		c.at("0:11", func() { c.balancer.freeze(4 * time.Second) })
 		r, report := c.run(busyCentre + "thresholds: {delivery: max < 2s}")
 		wantFailed(t, r, delivery, availability)
-		wantText(t, report, "Gap at 0:11: no message got through for ")
+		wantText(t, report, "Gap from 0:11 to ")
+		wantText(t, report, ": no message got through for ")
 	})
 }
 
@@ -75,7 +77,8 @@ func TestADeadLoadBalancerFails(t *testing.T) {
 			"thresholds: {refusals: < 1%}")
 		wantFailed(t, r, availability)
 		wantSlowest(t, r, acknowledgement, 20*time.Second)
-		wantText(t, report, "Gap at 0:05: no message got through for 2")
+		wantText(t, report, "Gap from 0:05 to ")
+		wantText(t, report, ": no message got through for 2")
 		wantText(t, report, "attempts to connect failed, ")
 	})
 }
@@ -162,16 +165,15 @@ func TestACopiedDayHasTheLengthOfItsChats(t *testing.T) {
 		r, report := c.run("copy: {day: today, factor: 30}\nagents: 20\nstages: [{hold: 13m, rate: peak}]")
 		wantFailed(t, r)
 		wantText(t, report, "On average a chat had 25 messages, and was with agents for 12m. "+
-			"The scenario plans up to 48 open chats of 12m each. "+
-			"The real day had about 2 at its peak, and 30 times that is 48.\n")
+			"The whole scenario plans up to 48 open chats of 12m each. "+
+			"The real day had about 1.6 at its peak, and 30 times that is 48.\n")
 		open := highest(r.Timeline, always(func(s Sample) int64 { return s.Open }))
 		pace := float64(len(r.Timeline)) * mean(r.Timeline, always(func(s Sample) int64 { return s.Open })) /
 			float64(r.Messages)
 		if math.Abs(open-48) > 15 || math.Abs(pace-30) > 3 {
 			t.Errorf("up to %v chats were open, with a message every %.1f s; want 48 and 30 s", open, pace)
 		}
-		_, report = c.run("copy: {day: today, factor: 30}\nagents: 20\nstages: [{hold: 1m, rate: peak}]")
-		wantText(t, report, "plans up to 4 open chats of 12m each. The real day had about 2 at its peak, "+
-			"and 30 times that is 48. This test stays below that load.")
+		r, _ = c.run("copy: {day: today, factor: 30}\nagents: 20\nstages: [{hold: 1m, rate: 4/m}]")
+		wantText(t, r.Verdict.Findings[0], "does not show that the cluster holds the copied day: it plans 4 of its 48 open chats.")
 	})
 }

@@ -2,6 +2,7 @@ package loadgen
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -76,26 +77,52 @@ func (sh shape) talk(s *Scenario) (mean time.Duration) {
 	return mean
 }
 
-// nearPeak is the share of the copied day's open chats, times the factor, below which a scenario gets a warning.
+// nearPeak is the share of a load from which a scenario counts as reaching it.
 const nearPeak = 0.8
 
-// compareWithDay returns sentences on the open chats of the whole scenario and of the copied day.
-func (sh shape) compareWithDay(s *Scenario) string {
+// checkStages refuses stages that could pass without the load that they name.
+func (sh shape) checkStages(s *Scenario) error {
+	whole, talk := newSchedule(s.Stages, sh.day, 1), sh.talk(s)
+	if whole.until(whole.duration().Seconds()) < 1 {
+		return errors.New("the stages plan less than one conversation: make them longer, or raise their rate")
+	}
+	if !slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.Rate == peakRate && stage.Kind != spike }) {
+		return nil
+	}
+	if planned, peak := whole.most(talk), slices.Max(sh.day)*talk.Seconds(); planned < nearPeak*peak {
+		return fmt.Errorf("the stages reach only %s of the %s open chats that the rate peak leads to: hold it for at least %s, "+
+			"the length of a chat. For a short trial, set dialogues.pace, or give the rate as a number",
+			formatMean(planned), formatMean(peak), formatDuration(talk.Round(time.Second)))
+	}
+	return nil
+}
+
+// compareWithDay returns sentences on the open chats of the whole scenario and of the copied day, and a warning if
+// the scenario stays below that day.
+func (sh shape) compareWithDay(s *Scenario) (text, warning string) {
 	talk := sh.talk(s)
 	planned := newSchedule(s.Stages, sh.day, 1).most(talk)
-	text := fmt.Sprintf("The scenario plans up to %.0f open chats of %s each.",
-		planned, formatDuration(talk.Round(time.Second)))
+	text = fmt.Sprintf("The whole scenario plans up to %s open chats of %s each.",
+		formatMean(planned), formatDuration(talk.Round(time.Second)))
 	if sh.peak == 0 {
-		return text + " No chat has ended on that day, so the real length is unknown."
+		return text + " No chat has ended on that day, so the real length is unknown.", ""
 	}
 	wanted := sh.peak * s.Copy.Factor
-	text += fmt.Sprintf(" The real day had about %.0f at its peak, and %g times that is %.0f.",
-		sh.peak, s.Copy.Factor, wanted)
+	text += fmt.Sprintf(" The real day had about %s at its peak, and %g times that is %s.",
+		formatMean(sh.peak), s.Copy.Factor, formatMean(wanted))
 	if planned < nearPeak*wanted {
-		text += " This test stays below that load. To reach it, hold the rate peak for longer than a chat lasts, " +
-			"and set no pace."
+		warning = fmt.Sprintf("This test does not show that the cluster holds the copied day: it plans %s of its %s open chats. "+
+			"To reach them, hold the rate peak for longer than a chat lasts, and set no pace.", formatMean(planned), formatMean(wanted))
 	}
-	return text
+	return text, warning
+}
+
+// formatMean returns a mean number of chats, with a decimal place if it is small.
+func formatMean(chats float64) string {
+	if chats < 10 {
+		return fmt.Sprintf("%.2g", chats)
+	}
+	return fmt.Sprintf("%.0f", chats)
 }
 
 // arrivals returns how the customers of each demand arrive.

@@ -28,7 +28,7 @@ type benchCmd struct {
 	Init   benchInitCmd   `cmd:"" help:"Print a scenario for a load test."`
 	Play   benchRunCmd    `cmd:"" name:"run" help:"Run a load test against your cluster or a temporary one. The exit code is 3 if it fails, and 5 if a part is undecided."`
 	Report benchReportCmd `cmd:"" help:"Merge the results of a load test's generators, or compare them with an earlier run."`
-	Clean  benchCleanCmd  `cmd:"" help:"Remove what load tests have left in a centre after a crash. It also ends those that run."`
+	Clean  benchCleanCmd  `cmd:"" help:"Remove what load tests have left in a centre after a crash. A test that is running loses its agents, and fails."`
 
 	Chats    benchChatsCmd    `cmd:"" help:"Measure conversations without pauses, or at a fixed rate."`
 	Routing  benchRoutingCmd  `cmd:"" help:"Measure conversations with one message each: how many are routed, and how soon."`

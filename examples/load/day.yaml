@@ -7,7 +7,9 @@ copy:
 supervisors: 3
 
 stages:
-  - replay: 1h    # the day's rates of arrivals, played in this time
+  - replay: 30m   # the day's rates of arrivals, played in this time; that is too fast for chats to pile up
+  - hold: 30m     # its busiest half hour, which reaches the day's number of open chats
+    rate: peak
 
 thresholds:
   acknowledgement: p99 < 100ms
