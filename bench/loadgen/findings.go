@@ -78,7 +78,7 @@ func (s Sample) exceeds(t Threshold) (known, beyond bool) {
 }
 
 // exceededAt returns the first second from which three of five values miss a threshold. Otherwise it returns the worst
-// second of a latency, and the first bad one of another figure. It is -1 if there is none.
+// second for a percentile, and the first bad one for a maximum or a share. It is -1 if there is none.
 func (r *Result) exceededAt(t Threshold) int {
 	var seconds []int
 	var beyond []bool
@@ -95,7 +95,7 @@ func (r *Result) exceededAt(t Threshold) int {
 	}
 	worst := -1
 	for i, second := range seconds {
-		if beyond[i] && (worst < 0 || r.Timeline[second].P99[t.Figure] > r.Timeline[worst].P99[t.Figure]) {
+		if beyond[i] && (worst < 0 || t.Percentile < 100 && r.Timeline[second].P99[t.Figure] > r.Timeline[worst].P99[t.Figure]) {
 			worst = second
 		}
 	}
@@ -221,7 +221,7 @@ func (r *Result) longestPause(g gap) (longest int) {
 		}
 		longest = max(longest, seconds)
 	}
-	return min(longest, int(math.Ceil(max(g.SlowestAck, g.Away)/1000)))
+	return min(longest, int(math.Ceil(max(g.SlowestAck, g.Away, g.P99[delivery])/1000)))
 }
 
 func (r *Result) gaps() (all []string) {

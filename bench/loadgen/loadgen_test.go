@@ -272,6 +272,7 @@ func TestWhatGaveWayIsNotAnEarlierBlip(t *testing.T) {
 	r := someResult(1)
 	r.Timeline[1].P99[acknowledgement], r.Timeline[8].P99[acknowledgement] = 180, 7500
 	wantText(t, r.firstToGiveWay(r.Thresholds), "acknowledgement, at 0:08,")
+	wantText(t, r.firstToGiveWay([]Threshold{{acknowledgement, 100, 100}}), "acknowledgement, at 0:01,")
 }
 
 func TestCustomersWhoStillWaitNeedMoreAgents(t *testing.T) {

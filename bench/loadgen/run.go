@@ -158,7 +158,7 @@ func (r *run) check(s shape, limit int) error {
 	plan := fmt.Sprintf("%s: this generator plays about %.0f conversations in %s, up to %.0f at a time. %d agents have room for %.0f.",
 		r.Name, r.schedule.until(whole.Seconds()), formatDuration(whole), needed, len(s.Agents), places)
 	if needed > places {
-		plan += " That is too little, so customers will wait. The key agents sets their number."
+		plan += " Customers will have to wait, unless the scenario sets more agents."
 	}
 	r.Progress(plan, 0, 0)
 	return nil
