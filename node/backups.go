@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 	"sync"
@@ -113,12 +114,12 @@ func (n *Node) newBackupSchedule(client admin.Client) (*backupSchedule, error) {
 		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
 		Scheduled: true,
 	}}
-	fs := cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default})
+	disk := cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default})
 	if conf.To == "" {
-		n.keepLocally(&s.opts, fs)
+		n.keepLocally(&s.opts, disk)
 		return s, nil
 	}
-	if s.opts.To, err = admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, fs); err != nil {
+	if s.opts.To, err = admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, disk); err != nil {
 		return nil, fmt.Errorf("backup.to: %w", err)
 	}
 	return s, nil
@@ -295,6 +296,9 @@ func (s *backupSchedule) countMissing(ctx context.Context) error {
 		return nil
 	}
 	missing, err := backup.CountMissing(ctx, s.opts.To, newest.Name)
+	if errors.Is(err, fs.ErrNotExist) { // a share may not be mounted yet, so look again
+		return nil
+	}
 	if err != nil {
 		return err
 	}

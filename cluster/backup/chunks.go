@@ -60,11 +60,13 @@ func (c *Chunked) folder(backup string) string {
 	return backup + "/" + chunksName
 }
 
-// CountMissing returns how many attachments a chunked backup lacks. It needs no key.
+// CountMissing returns how many attachments a chunked backup lacks. It needs no key. The error is fs.ErrNotExist if the
+// destination does not have the backup.
 func CountMissing(ctx context.Context, d Destination, backup string) (int, error) {
 	text, err := d.Get(ctx, backup+"/"+missingName)
 	if errors.Is(err, fs.ErrNotExist) {
-		return 0, nil
+		_, err = d.Get(ctx, backup+"/"+sumName)
+		return 0, err
 	}
 	if err != nil {
 		return 0, err
