@@ -50,13 +50,13 @@ func (reason BlockReason) Check(fs vfs.FS, dir string) error {
 	return fmt.Errorf("%w because of %s: %s", ErrBlocked, fs.PathJoin(dir, string(reason)), strings.TrimSpace(text))
 }
 
-// unblock removes the marks that no longer hold after a recovery. RolledBack is not among them, because a recovery does
+// clearMarks removes the marks that no longer hold after a recovery. RolledBack is not among them, because a recovery does
 // not bring back what only the backup has.
-func (s *Store) unblock() error {
+func (s *Store) clearMarks() error {
 	for _, name := range []string{string(Outdated), string(Forked), RemovedName} {
 		err := s.fs.Remove(s.fs.PathJoin(s.opts.Dir, name))
 		if err != nil && !oserror.IsNotExist(err) {
-			return fmt.Errorf("journal: unblock the folder: %w", err)
+			return fmt.Errorf("journal: clear the marks of the folder: %w", err)
 		}
 	}
 	return syncDir(s.fs, s.opts.Dir)

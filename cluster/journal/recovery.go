@@ -71,7 +71,7 @@ func (s *Store) Recover(a Recovery) error {
 		l.recent, l.held = nil, 0
 		s.setReplica(n.Shard, replica{state: Held, id: n.Replica}, l, state, n.Conf)
 	}
-	return s.unblock()
+	return s.clearMarks()
 }
 
 func (s *Store) writeRecovery(b *pebble.Batch, a Recovery) error {

@@ -75,6 +75,9 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	r.Outdated = outdated
+	if conf.Backup.Continuous {
+		r.ContinuousBackup = conf.Backup.Destination()
+	}
 	if c.JSON {
 		return writeJSON(s.Out, r)
 	}
@@ -112,6 +115,10 @@ acknowledged without this node is lost with them.
 `, r.Data, len(r.Shards), stamp(last), others)
 	if r.Outdated {
 		fmt.Fprintln(w, "This folder is marked as OUTDATED: it certainly lacks changes that were acknowledged. Prefer a newer folder or a backup.")
+	}
+	if r.ContinuousBackup != "" {
+		fmt.Fprintf(w, "The continuous backup in %s may reach further than that entry; parley backup list shows how far. "+
+			"If it does, restore it instead: after a recovery, its later changes are removed with the old backups.\n", r.ContinuousBackup)
 	}
 	if r.Files > 0 {
 		fmt.Fprintf(w, "%d attachments that messages refer to are missing. They are lost unless an old disk still has them.\n", r.Files)

@@ -35,7 +35,8 @@ type Report struct {
 	Files  int                   `json:"files"` // attachments that are named and missing
 	Done   bool                  `json:"done"`
 
-	Outdated bool `json:"outdated,omitempty"` // the folder had the mark journal.Outdated
+	Outdated         bool   `json:"outdated,omitempty"`          // the folder had the mark journal.Outdated
+	ContinuousBackup string `json:"continuous_backup,omitempty"` // the location of one, which may have later changes
 }
 
 // LostNode is another node of the old cluster.
