@@ -278,8 +278,8 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 	return nil
 }
 
-// countMissing shows in the status that the newest backup in the destination lacks attachments. It reads the number from
-// the destination, because another node or an earlier process may have made that backup.
+// countMissing shows in the status that the newest backup in the destination lacks attachments. It reads the
+// number from the destination, because another node or an earlier process may have made that backup.
 func (s *backupSchedule) countMissing(ctx context.Context) error {
 	const lacks = "the newest backup lacks attachments that no node has"
 	head, err := s.node.registerHead(ctx)
@@ -288,7 +288,8 @@ func (s *backupSchedule) countMissing(ctx context.Context) error {
 	}
 	var newest *era.Backup
 	for _, b := range head.GetBackups() {
-		if r := (admin.BackupRecord{Name: b.Name, Path: b.Path}); !b.Log && r.Finished() && r.In(s.opts.To) && b.At >= newest.GetAt() {
+		r := admin.BackupRecord{Name: b.Name, Path: b.Path}
+		if !b.Log && r.Finished() && r.In(s.opts.To) && b.At >= newest.GetAt() {
 			newest = b
 		}
 	}

@@ -93,20 +93,28 @@ func (r *Result) exceededAt(t Threshold) int {
 			return seconds[i]
 		}
 	}
+	value := func(second int) float64 { return r.Timeline[second].P99[t.Figure] }
 	worst := -1
 	for i, second := range seconds {
-		if beyond[i] && (worst < 0 || t.Percentile < 100 && r.Timeline[second].P99[t.Figure] > r.Timeline[worst].P99[t.Figure]) {
+		if beyond[i] && (worst < 0 || t.Percentile < 100 && value(second) > value(worst)) {
 			worst = second
 		}
 	}
-	if worst < 0 && t.Figure == abandoned && r.StillWaiting > 0 { // nobody has given up, so find when the last queue began
-		for second := len(r.Timeline) - 1; second >= 0 && (worst < 0 || r.Timeline[second].Waiting > 0); second-- {
-			if r.Timeline[second].Waiting > 0 {
-				worst = second
-			}
-		}
+	if worst < 0 && t.Figure == abandoned && r.StillWaiting > 0 {
+		return r.waitingSince()
 	}
 	return worst
+}
+
+// waitingSince returns the second in which the last period with waiting customers began, or -1 if nobody has waited.
+func (r *Result) waitingSince() int {
+	since := -1
+	for second, s := range r.Timeline {
+		if s.Waiting > 0 && (second == 0 || r.Timeline[second-1].Waiting == 0) {
+			since = second
+		}
+	}
+	return since
 }
 
 // busyPercent is the use of its cores from which a node is named as the cause.

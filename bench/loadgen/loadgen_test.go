@@ -165,7 +165,8 @@ func TestVerdictOfParts(t *testing.T) {
 		"acknowledgement, at 0:05, with 10 arrivals a second and 0 open conversations. The busiest node was b, at 95 %")
 	wantText(t, merged(t, someResult(1, generator), someResult(2)), "The generator was the limit")
 	wantText(
-		t, merged(t, dying, someResult(2)), "Gap from 0:03 to 0:07: the node a was gone by 0:06, 30 clients were cut off for up to 1.5 s",
+		t, merged(t, dying, someResult(2)),
+		"Gap from 0:03 to 0:07: the node a was gone by 0:06, 30 clients were cut off for up to 1.5 s",
 	)
 	wantText(t, merged(t, someResult(1)), "FAILED: Test, parts [1] of 2")
 	wantText(t, merged(t, someResult(1), late), "FAILED")

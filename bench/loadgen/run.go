@@ -155,7 +155,8 @@ func (r *run) check(s shape, limit int) error {
 		return fmt.Errorf("%w. With --part, several generators share the load", err)
 	}
 	whole := r.schedule.duration()
-	plan := fmt.Sprintf("%s: this generator plays about %.0f conversations in %s, up to %.0f at a time. %d agents have room for %.0f.",
+	plan := fmt.Sprintf("%s: this generator plays about %.0f conversations in %s, up to %.0f at a time. "+
+		"%d agents have room for %.0f.",
 		r.Name, r.schedule.until(whole.Seconds()), formatDuration(whole), needed, len(s.Agents), places)
 	if needed > places {
 		plan += " Customers will have to wait, unless the scenario sets more agents."

@@ -174,6 +174,7 @@ func TestACopiedDayHasTheLengthOfItsChats(t *testing.T) {
 			t.Errorf("up to %v chats were open, with a message every %.1f s; want 48 and 30 s", open, pace)
 		}
 		r, _ = c.run("copy: {day: today, factor: 30}\nagents: 20\nstages: [{hold: 1m, rate: 4/m}]")
-		wantText(t, r.Verdict.Findings[0], "does not show that the cluster holds the copied day: it plans 4 of its 48 open chats.")
+		wantText(t, r.Verdict.Findings[0],
+			"does not show that the cluster holds the copied day: it plans 4 of its 48 open chats.")
 	})
 }

@@ -90,8 +90,9 @@ func (sh shape) checkStages(s *Scenario) error {
 		return nil
 	}
 	if planned, peak := whole.most(talk), slices.Max(sh.day)*talk.Seconds(); planned < nearPeak*peak {
-		return fmt.Errorf("the stages reach only %s of the %s open chats that the rate peak leads to: hold it for at least %s, "+
-			"the length of a chat. For a short trial, set dialogues.pace, or give the rate as a number",
+		return fmt.Errorf("the stages reach only %s of the %s open chats that the rate peak leads to: "+
+			"hold it for at least %s, the length of a chat. "+
+			"For a short trial, set dialogues.pace, or give the rate as a number",
 			formatMean(planned), formatMean(peak), formatDuration(talk.Round(time.Second)))
 	}
 	return nil
@@ -111,8 +112,10 @@ func (sh shape) compareWithDay(s *Scenario) (text, warning string) {
 	text += fmt.Sprintf(" The real day had about %s at its peak, and %g times that is %s.",
 		formatMean(sh.peak), s.Copy.Factor, formatMean(wanted))
 	if planned < nearPeak*wanted {
-		warning = fmt.Sprintf("This test does not show that the cluster holds the copied day: it plans %s of its %s open chats. "+
-			"To reach them, hold the rate peak for longer than a chat lasts, and set no pace.", formatMean(planned), formatMean(wanted))
+		warning = fmt.Sprintf("This test does not show that the cluster holds the copied day: "+
+			"it plans %s of its %s open chats. "+
+			"To reach them, hold the rate peak for longer than a chat lasts, and set no pace.",
+			formatMean(planned), formatMean(wanted))
 	}
 	return text, warning
 }

@@ -50,8 +50,8 @@ func (reason BlockReason) Check(fs vfs.FS, dir string) error {
 	return fmt.Errorf("%w because of %s: %s", ErrBlocked, fs.PathJoin(dir, string(reason)), strings.TrimSpace(text))
 }
 
-// clearMarks removes the marks that no longer hold after a recovery. RolledBack is not among them, because a recovery does
-// not bring back what only the backup has.
+// clearMarks removes the marks that no longer hold after a recovery. RolledBack is not among them, because
+// a recovery does not bring back what only the backup has.
 func (s *Store) clearMarks() error {
 	for _, name := range []string{string(Outdated), string(Forked), RemovedName} {
 		err := s.fs.Remove(s.fs.PathJoin(s.opts.Dir, name))

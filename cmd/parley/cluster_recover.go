@@ -47,7 +47,8 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	case !made:
 		return fmt.Errorf("%s contains no data of a node: give the data folder of the remaining node with --data", conf.Data)
 	}
-	if err := journal.RolledBack.Check(vfs.Default, conf.Data); err != nil { // a recovery would make the older state the latest one of the backup
+	// A recovery would make the older state the latest one of the backup.
+	if err := journal.RolledBack.Check(vfs.Default, conf.Data); err != nil {
 		return err
 	}
 	log, err := ops.NewLogger(s.Err, conf.Log.Format, conf.Log.Level)
@@ -114,11 +115,13 @@ All of this data is kept, including entries after "committed up to" that may nev
 acknowledged without this node is lost with them.
 `, r.Data, len(r.Shards), stamp(last), others)
 	if r.Outdated {
-		fmt.Fprintln(w, "This folder is marked as OUTDATED: it certainly lacks changes that were acknowledged. Prefer a newer folder or a backup.")
+		fmt.Fprintln(w, "This folder is marked as OUTDATED: it certainly lacks changes that were acknowledged. "+
+			"Prefer a newer folder or a backup.")
 	}
 	if r.ContinuousBackup != "" {
-		fmt.Fprintf(w, "The continuous backup in %s may reach further than that entry; parley backup list shows how far. "+
-			"If it does, restore it instead: after a recovery, its later changes are removed with the old backups.\n", r.ContinuousBackup)
+		fmt.Fprintf(w, "The continuous backup in %s may reach further than that entry; "+
+			"parley backup list shows how far. If it does, restore it instead: "+
+			"after a recovery, its later changes are removed with the old backups.\n", r.ContinuousBackup)
 	}
 	if r.Files > 0 {
 		fmt.Fprintf(w, "%d attachments that messages refer to are missing. They are lost unless an old disk still has them.\n", r.Files)

@@ -107,7 +107,8 @@ func examineFolder(data string) (string, Finding) {
 	if datadir.Removed(data) {
 		return dir, Finding{
 			Name: "data", Status: Fail, Detail: data + " is the folder of a node that was decommissioned or replaced",
-			Hint: "delete it once the cluster is healthy. To add this machine again, start the node with an empty folder and --join",
+			Hint: "delete it once the cluster is healthy. " +
+				"To add this machine again, start the node with an empty folder and --join",
 		}
 	}
 	probeFile, err := os.CreateTemp(dir, "write-probe-")

@@ -51,7 +51,8 @@ func TestANodeThatWaitsForItsCentreRuns(t *testing.T) {
 	conf := config.Default()
 	conf.Data = t.TempDir()
 	pages := http.NewServeMux()
-	pages.HandleFunc("POST "+admin.RunningPath, admin.OperatorPage("key", func(context.Context, admin.OperatorRequest) (any, error) { return nil, nil }))
+	confirm := func(context.Context, admin.OperatorRequest) (any, error) { return struct{}{}, nil }
+	pages.HandleFunc("POST "+admin.RunningPath, admin.OperatorPage("key", confirm))
 	waiting := httptest.NewServer(pages)
 	defer waiting.Close()
 	if err := datadir.WriteOperator(conf.Data, datadir.Operator{Ops: waiting.URL, Key: "key"}); err != nil {

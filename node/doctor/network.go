@@ -36,12 +36,14 @@ func askServices(ctx context.Context, c config.Config) (all []admin.Service, _ e
 	return all, err
 }
 
-// isLive reports whether a node runs on the data folder, even if it does not serve yet. A killed node leaves its address in the
-// folder, and another node may listen there now, so the node must accept the folder's key. Without the node's token that cannot be asked.
+// isLive reports whether a node runs on the data folder, even if it does not serve yet. A killed node leaves its
+// address in the folder, and another node may listen there now, so the node must accept the folder's key. Without the
+// node's token that cannot be asked.
 func isLive(ctx context.Context, c config.Config) bool {
 	node, err := datadir.ReadOperator(c.Data)
 	if err == nil {
-		err = admin.Client{Addr: node.Ops, Token: c.OpsToken}.Call(ctx, http.MethodPost, admin.RunningPath, admin.OperatorRequest{Key: node.Key}, nil)
+		client := admin.Client{Addr: node.Ops, Token: c.OpsToken}
+		err = client.Call(ctx, http.MethodPost, admin.RunningPath, admin.OperatorRequest{Key: node.Key}, nil)
 	}
 	return err == nil || errors.As(err, new(admin.TokenError))
 }

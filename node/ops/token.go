@@ -31,7 +31,8 @@ func requireToken(token string, next http.Handler) http.Handler {
 // CommandHeader marks the requests of parley's commands. A web page cannot send a header whose name begins with "Sec-".
 const CommandHeader = "Sec-Parley-Command"
 
-// requireSameHost passes on the requests of other hosts, and of web pages in a browser of this host, only if they are for monitoring.
+// requireSameHost passes on the requests of other hosts, and of web pages in a browser of this host, only if
+// they are for monitoring.
 func requireSameHost(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
@@ -49,7 +50,8 @@ func requireSameHost(next http.Handler) http.Handler {
 	})
 }
 
-// mayComeFromWebPage reports whether a request could be DNS rebinding, in which a site points its own name at this host.
+// mayComeFromWebPage reports whether a request could be DNS rebinding, in which a site points its own name at
+// this host.
 func mayComeFromWebPage(r *http.Request) bool {
 	host := (&url.URL{Host: r.Host}).Hostname()
 	_, err := netip.ParseAddr(host)
