@@ -56,6 +56,20 @@ async function customer(inbox) {
 const stored = (page, text) =>
   page.waitForFunction((part) => JSON.stringify([localStorage, sessionStorage]).includes(part), text);
 
+/** Runs in the next page only, and holds back the frame's request for its entries until releaseEntries is called. */
+function holdEntries() {
+  if (window !== top || sessionStorage.held) return;
+  sessionStorage.held = 'yes';
+  const hold = (event) => {
+    if (event.data?.parley !== 'entries') return;
+    event.stopImmediatePropagation();
+    removeEventListener('message', hold);
+    const { data, origin, source } = event;
+    window.releaseEntries = () => dispatchEvent(new MessageEvent('message', { data, origin, source }));
+  };
+  addEventListener('message', hold);
+}
+
 const rowOf = (text) =>
   until(async () => (await admin.call('list')).rows.find((row) => row.last?.text === text), 'the conversation');
 
@@ -82,8 +96,13 @@ test('ci: in a private window, drafts, files and the lines of two tabs survive l
   await anna.attach({ name: 'tent.png', mimeType: 'image/png', buffer: png() });
   await anna.box.fill('I mean this');
   await Promise.all([stored(page, 'I mean this'), stored(page, 'image/png')]);
+  // A busy page gives the draft and the file back after the chat has shown the conversation.
+  await page.addInitScript(holdEntries);
   await followLink();
-  assert.equal(await anna.box.inputValue(), 'I mean this');
+  await anna.box.waitFor();
+  await page.waitForFunction(() => window.releaseEntries);
+  await page.evaluate(() => window.releaseEntries());
+  await until(async () => (await anna.box.inputValue()) === 'I mean this', 'the draft');
   await anna.box.press('Enter');
   await marta.line('I mean this').waitFor();
   await marta.page.locator('.log img').first().waitFor();

@@ -64,6 +64,15 @@ test('attached files stay in their tab and their conversation, until the visitor
   expect(tab.names('')).toEqual([]);
 });
 
+test('files that the page gives back after the conversation is shown are attached', async () => {
+  const { session, show } = load(memory(), memory());
+  expect(await show('cnv_a')).toEqual([]);
+  const file = { hash: 'h', name: 'a.txt', size: 3, type: 'text/plain' };
+  session.files.set('cnv_a', JSON.stringify([{ name: 'a.txt', size: 3, file, at: Date.now() }]));
+  session.drafts.revision++;
+  expect(await show('cnv_a')).toEqual(['a.txt done']);
+});
+
 test('a file that is being uploaded when its message is sent follows in a message of its own', async () => {
   const { session, show } = load(memory(), memory());
   await show('cnv_a');

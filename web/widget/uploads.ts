@@ -142,6 +142,12 @@ export function useUploads(session: Session) {
     };
   });
   useLayoutEffect(() => show(), [latest]);
+  // The page may give its entries back after the conversation is shown (pageStore.ts).
+  const restoreLate = useEffectEvent(() => {
+    const kept = session.files.get(entry);
+    if (kept && latest.current.length === 0) update(() => restored(kept));
+  });
+  useLayoutEffect(() => restoreLate(), [session.drafts.revision]);
 
   /** Returns why a file cannot be part of this message; undefined if it can. */
   function refusal(one: Upload): Partial<Upload> | undefined {

@@ -1,4 +1,4 @@
-import{h as e,m as t,nt as n,rt as r}from"./index-kVRZ_tJN.js";var i=`
+import{h as e,m as t,nt as n,rt as r}from"./index-DB79oakJ.js";var i=`
 :host{all:initial!important;--b:#0b6c80;--on:#fff;--z:2147483000;--x:24px;--y:24px}
 button,iframe{position:fixed;bottom:var(--y);right:var(--x);z-index:var(--z);border:0}
 button{width:60px;height:60px;padding:0;border-radius:50%;background:var(--b);color:var(--on);display:grid;place-items:center;cursor:pointer;outline-offset:3px;box-shadow:0 4px 16px #10202433}
