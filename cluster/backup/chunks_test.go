@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"errors"
+	"io/fs"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -281,6 +282,18 @@ func TestFullBackupIsOneFolder(t *testing.T) {
 	}
 	_, err := c.verify(elsewhere, name)
 	must(t, err)
+}
+
+func TestAnAbsentBackupDoesNotCountAsComplete(t *testing.T) {
+	c, d := newCentre(t), newFolder()
+	name := c.mustBackUp(d, 0)
+	if missing, err := backup.CountMissing(t.Context(), d, name); missing != 0 || err != nil {
+		t.Errorf("a whole backup lacks %d attachments: %v", missing, err)
+	}
+	unmounted := newFolder()
+	if _, err := backup.CountMissing(t.Context(), unmounted, name); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("an empty mount point gives %v", err)
+	}
 }
 
 func TestDamagedIncrement(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 
 	"parley/cluster/cut"
 	"parley/cluster/journal"
+	"parley/engine/id"
 	"parley/internal/backoff"
 )
 
@@ -35,11 +36,12 @@ type logWriter struct {
 	seq uint64
 }
 
-// source returns the beginning of the names of this cluster's logs.
-func (o *ShipperOptions) source() string {
-	key := o.Host.ClusterKey()
-	return fmt.Sprintf("%.8s-%.4x", o.Host.ClusterID(), namer(key[:]).sum("parley log origin 1\n", nil))
+// logSource returns the beginning of the names of a cluster's logs.
+func logSource(cluster id.ID, key [32]byte) string {
+	return fmt.Sprintf("%.8s-%.4x", cluster, namer(key[:]).sum("parley log origin 1\n", nil))
 }
+
+func (o *ShipperOptions) source() string { return logSource(o.Host.ClusterID(), o.Host.ClusterKey()) }
 
 // epoch is what must not change within a log: one key has to open all of it, a recovery changes the state without an entry, and two
 // restores with the same keys write different entries under the same indexes.

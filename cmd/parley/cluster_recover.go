@@ -55,7 +55,14 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	store, err := journal.OpenStore(journal.Options{
+	opts := recovery.Options{Config: conf, DryRun: c.DryRun, Now: wallClock, Rand: rand.Reader, Logger: log}
+	if conf.Backup.Continuous {
+		if opts.Backup, err = destinationWith(conf.Backup.Destination(), conf); err != nil {
+			return fmt.Errorf("backup.to: %w", err)
+		}
+		defer opts.Backup.Close()
+	}
+	opts.Store, err = journal.OpenStore(journal.Options{
 		Dir: conf.Data, Now: wallClock, Logger: log, Newest: newestVersion, ReserveBytes: -1, ForRecovery: true,
 		Fatal: func(err error) {
 			node.LogFailure(log, err)
@@ -69,16 +76,13 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	outdated := journal.Outdated.Check(vfs.Default, conf.Data) != nil
-	r, err := recovery.Run(ctx, recovery.Options{Config: conf, Store: store, DryRun: c.DryRun, Now: wallClock, Rand: rand.Reader, Logger: log})
-	err = errors.Join(err, store.Close())
+	r, err := recovery.Run(ctx, opts)
+	err = errors.Join(err, opts.Store.Close())
 	_, notGiven := datadir.GiveToOwner(conf.Data) // a dry run writes files too
 	if err = errors.Join(err, notGiven); err != nil {
 		return err
 	}
 	r.Outdated = outdated
-	if conf.Backup.Continuous {
-		r.ContinuousBackup = conf.Backup.Destination()
-	}
 	if c.JSON {
 		return writeJSON(s.Out, r)
 	}
@@ -117,11 +121,6 @@ acknowledged without this node is lost with them.
 	if r.Outdated {
 		fmt.Fprintln(w, "This folder is marked as OUTDATED: it certainly lacks changes that were acknowledged. "+
 			"Prefer a newer folder or a backup.")
-	}
-	if r.ContinuousBackup != "" {
-		fmt.Fprintf(w, "The continuous backup in %s may reach further than that entry; "+
-			"parley backup list shows how far. If it does, restore it instead: "+
-			"after a recovery, its later changes are removed with the old backups.\n", r.ContinuousBackup)
 	}
 	if r.Files > 0 {
 		fmt.Fprintf(w, "%d attachments that messages refer to are missing. They are lost unless an old disk still has them.\n", r.Files)

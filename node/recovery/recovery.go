@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"parley/cluster/backup"
 	"parley/cluster/journal"
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
@@ -35,8 +36,7 @@ type Report struct {
 	Files  int                   `json:"files"` // attachments that are named and missing
 	Done   bool                  `json:"done"`
 
-	Outdated         bool   `json:"outdated,omitempty"`          // the folder had the mark journal.Outdated
-	ContinuousBackup string `json:"continuous_backup,omitempty"` // the location of one, which may have later changes
+	Outdated bool `json:"outdated,omitempty"` // the folder had the mark journal.Outdated
 }
 
 // LostNode is another node of the old cluster.
@@ -46,11 +46,12 @@ type LostNode struct {
 	Link string `json:"link,omitempty"`
 }
 
-// Options configures Run. All fields but DryRun are required.
+// Options configures Run. All fields but Backup and DryRun are required.
 type Options struct {
-	Config config.Config  // of the remaining node
-	Store  *journal.Store // its log
-	DryRun bool           // only check and report
+	Config config.Config      // of the remaining node
+	Store  *journal.Store     // its log
+	Backup backup.Destination // of the continuous backup, if there is one
+	DryRun bool               // only check and report
 	Now    func() time.Time
 	Rand   io.Reader
 	Logger *slog.Logger
@@ -79,6 +80,11 @@ func Run(ctx context.Context, opts Options) (Report, error) {
 	}
 	if err := nobodyAnswers(ctx, conf, store.ClusterID(), others, opts.Now); err != nil {
 		return r, err
+	}
+	if opts.Backup != nil {
+		if err := notBehindBackup(ctx, opts, r.Shards); err != nil {
+			return r, err
+		}
 	}
 	if opts.DryRun {
 		return r, nil
@@ -110,6 +116,27 @@ func mayRecover(dir string, self id.ID, shards []replica.ShardSurvey) error {
 		return fmt.Errorf("%s lacks shards %s, which other nodes may have. Recover a node that has a replica of every shard, or restore a backup with parley restore: %w", dir, strings.Join(missing, ", "), replica.ErrNotAll)
 	case alone:
 		return fmt.Errorf("%s has the only replica of every shard: there is nothing to recover. Start the node as before", dir)
+	}
+	return nil
+}
+
+// notBehindBackup refuses a folder that lacks entries of the continuous backup. A recovery would make the older state
+// the latest one of the backup.
+func notBehindBackup(ctx context.Context, opts Options, shards []replica.ShardSurvey) error {
+	location := opts.Config.Backup.Destination()
+	end, until, err := backup.LogEnd(ctx, opts.Backup, opts.Store)
+	if err != nil {
+		return fmt.Errorf("the continuous backup in %s may have later changes, but cannot be read: %w. "+
+			"To continue without it, set backup.to to a new place", location, err)
+	}
+	for _, v := range shards {
+		if int(v.Shard) < len(end) && end[v.Shard].Index > v.Last {
+			return fmt.Errorf("the continuous backup in %s has changes until %s that %s lacks: "+
+				"shard %d ends with entry %d here, and with entry %d there. "+
+				"To get these changes, recover a newer folder, or run parley restore with --until latest into an empty one. "+
+				"To continue without them, set backup.to to a new place",
+				location, backup.TimeText(until), opts.Config.Data, v.Shard, v.Last, end[v.Shard].Index)
+		}
 	}
 	return nil
 }
