@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+	"golang.org/x/sync/semaphore"
 
 	"parley/engine/id"
 	"parley/internal/backoff"
@@ -54,8 +55,11 @@ type Cluster struct {
 	cancel   context.CancelFunc
 	done     sync.WaitGroup
 	closing  sync.Once
-	updating sync.Mutex             // of two updates at once, memberlist may send the earlier one last
 	clock    atomic.Pointer[string] // the result of ClockOff
+
+	// updating allows one update at a time: of two at once, memberlist may send the earlier one last. Its holder waits
+	// for a timer, so it is no sync.Mutex, whose waiters would stop the clock of synctest.
+	updating *semaphore.Weighted
 }
 
 // Join starts to listen, and tries to reach the seeds. With Options.Must it returns when one of them has answered, with
@@ -91,6 +95,7 @@ func Join(ctx context.Context, opts Options) (*Cluster, error) {
 	}
 	running, cancel := context.WithCancel(context.Background())
 	c := &Cluster{opts: opts, register: r, list: list, addr: list.LocalNode().Address(), cancel: cancel}
+	c.updating = semaphore.NewWeighted(1)
 	if opts.Must || opts.Named {
 		if err := c.joinFirst(ctx); err != nil {
 			return nil, errors.Join(err, c.Close())
@@ -268,10 +273,10 @@ func (c *Cluster) SetVersion(version int) {
 // SetUnindexed sets Info.Unindexed without waiting for anything. It has no effect while another change is being sent,
 // so it has to be repeated.
 func (c *Cluster) SetUnindexed(shards ShardSet) {
-	if c.Self().Unindexed == shards || !c.updating.TryLock() {
+	if c.Self().Unindexed == shards || !c.updating.TryAcquire(1) {
 		return
 	}
-	defer c.updating.Unlock()
+	defer c.updating.Release(1)
 	c.register.set(func(i *Info) { i.Unindexed = shards })
 	_ = c.list.UpdateNode(time.Nanosecond) // its only error is the timeout, and the change is sent all the same
 }
@@ -279,8 +284,8 @@ func (c *Cluster) SetUnindexed(shards ShardSet) {
 // announce sends what this node reports about itself, and waits for a short time until that is done. It is no error if
 // that takes longer, as when the process stalls or the other nodes are dead: memberlist goes on sending the change.
 func (c *Cluster) announce() {
-	c.updating.Lock()
-	defer c.updating.Unlock()
+	_ = c.updating.Acquire(context.Background(), 1) // it fails only when the context ends
+	defer c.updating.Release(1)
 	if err := c.list.UpdateNode(leaveWithin); err != nil {
 		c.opts.Logger.Warn("member: the other nodes are informed late", "err", err)
 	}
@@ -289,10 +294,10 @@ func (c *Cluster) announce() {
 // repeatDropped announces this node again if memberlist has dropped its last change. memberlist does so without an
 // error if it refutes a report about this node at the same moment.
 func (c *Cluster) repeatDropped() {
-	if c.register.announced() || !c.updating.TryLock() {
+	if c.register.announced() || !c.updating.TryAcquire(1) {
 		return
 	}
-	defer c.updating.Unlock()
+	defer c.updating.Release(1)
 	_ = c.list.UpdateNode(time.Nanosecond) // its only error is the timeout
 }
 
