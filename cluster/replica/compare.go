@@ -106,7 +106,8 @@ func (g *group) compareChecksums(w *worker) {
 		c.alarm = true
 		g.h.metrics.scrubs.WithLabelValues("undecided").Inc()
 		g.h.metrics.unlike.Add(1)
-		log.Error("replicas differ and no majority agrees, so none is replaced. Compare them with a backup, and remove the wrong replica")
+		log.Error("replicas differ and no majority agrees, so none is replaced. " +
+			"Restart no node, make a backup, and follow the runbook of the alert ParleyReplicasDiffer")
 	default:
 		g.h.metrics.scrubs.WithLabelValues("differ").Inc()
 		for r, s := range c.sums {
