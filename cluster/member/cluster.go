@@ -58,7 +58,7 @@ type Cluster struct {
 	clock    atomic.Pointer[string] // the result of ClockOff
 
 	// updating allows one update at a time: of two at once, memberlist may send the earlier one last. Its holder waits
-	// for a timer, so it is no sync.Mutex, whose waiters would stop the clock of synctest.
+	// for a timer, so it is not a sync.Mutex, whose waiters would stop the clock of synctest.
 	updating *semaphore.Weighted
 }
 

@@ -6,7 +6,7 @@ import type { Store } from '@parley/client';
  * something else in place of that one, a tab that still shows it stores it again.
  */
 export class Drafts {
-  /** Increases when a draft changes outside of the text field, which then shows it. */
+  /** Increases when a draft or its stored files change outside of the text field, which then shows them. */
   revision = 0;
 
   #store: Store;
