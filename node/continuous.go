@@ -84,7 +84,7 @@ const compareLogWithin = 3 * time.Second
 func (n *Node) stopRolledBack(until time.Time, cause error) {
 	n.replicas.StopRolledBack(fmt.Errorf("the continuous backup in %s has changes until %s that this cluster lacks (%w). "+
 		"Either an older copy of a data folder was put back, or a copy of the folder has run with the same backup.to. "+
-		"To get these changes, put the newest folder back, recover a stopped node whose newest entry is that late, "+
+		"To get these changes, put the newest folder back, recover a stopped node that has them, "+
 		"or run parley restore with --until latest into an empty folder. "+
 		"To continue without them, set backup.to to a new place, and delete the file %s in the data folder",
 		n.backupLocation(), backup.TimeText(until), cause, journal.RolledBack))

@@ -15,6 +15,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/journal"
+	"parley/cluster/replica"
 	"parley/node"
 	"parley/node/config"
 	"parley/node/datadir"
@@ -80,6 +81,9 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	err = errors.Join(err, opts.Store.Close())
 	_, notGiven := datadir.GiveToOwner(conf.Data) // a dry run writes files too
 	if err = errors.Join(err, notGiven); err != nil {
+		if c.DryRun && !c.JSON && len(r.Shards) > 0 { // operators compare the folders of several nodes by this table
+			return errors.Join(err, printShards(s.Out, r.Shards))
+		}
 		return err
 	}
 	r.Outdated = outdated
@@ -89,24 +93,32 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	return printRecovery(s.Out, &r)
 }
 
-func printRecovery(w io.Writer, r *recovery.Report) error {
+func printShards(w io.Writer, shards []replica.ShardSurvey) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "SHARD\tLAST ENTRY\tCOMMITTED UP TO\tLAST TIME\tREPLICAS")
-	var last time.Time
-	learners := 0
-	for _, v := range r.Shards {
+	for _, v := range shards {
 		of := fmt.Sprint(len(v.Members))
 		if v.Learner {
 			of += ", this one was not yet complete"
+		}
+		fmt.Fprintf(t, "%d\t%d\t%d\t%s\t%s\n", v.Shard, v.Last, v.Known, stamp(v.At), of)
+	}
+	return t.Flush()
+}
+
+func printRecovery(w io.Writer, r *recovery.Report) error {
+	if err := printShards(w, r.Shards); err != nil {
+		return err
+	}
+	var last time.Time
+	learners := 0
+	for _, v := range r.Shards {
+		if v.Learner {
 			learners++
 		}
 		if v.At.After(last) {
 			last = v.At
 		}
-		fmt.Fprintf(t, "%d\t%d\t%d\t%s\t%s\n", v.Shard, v.Last, v.Known, stamp(v.At), of)
-	}
-	if err := t.Flush(); err != nil {
-		return err
 	}
 	var names []string
 	for _, o := range r.Lost {
@@ -121,6 +133,10 @@ acknowledged without this node is lost with them.
 	if r.Outdated {
 		fmt.Fprintln(w, "This folder is marked as OUTDATED: it certainly lacks changes that were acknowledged. "+
 			"Prefer a newer folder or a backup.")
+	}
+	if r.EmptyBackup != "" {
+		fmt.Fprintf(w, "%s has no continuous backup of this cluster, so the folder was not compared with one. "+
+			"If that is not a new destination, check that it is mounted.\n", r.EmptyBackup)
 	}
 	if r.Files > 0 {
 		fmt.Fprintf(w, "%d attachments that messages refer to are missing. They are lost unless an old disk still has them.\n", r.Files)

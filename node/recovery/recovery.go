@@ -37,6 +37,9 @@ type Report struct {
 	Done   bool                  `json:"done"`
 
 	Outdated bool `json:"outdated,omitempty"` // the folder had the mark journal.Outdated
+
+	// EmptyBackup is the location of the continuous backup if it has no log with which the folder could be compared.
+	EmptyBackup string `json:"empty_backup,omitempty"`
 }
 
 // LostNode is another node of the old cluster.
@@ -82,8 +85,12 @@ func Run(ctx context.Context, opts Options) (Report, error) {
 		return r, err
 	}
 	if opts.Backup != nil {
-		if err := notBehindBackup(ctx, opts, r.Shards); err != nil {
+		compared, err := compareWithBackup(ctx, opts)
+		if err != nil {
 			return r, err
+		}
+		if !compared {
+			r.EmptyBackup = conf.Backup.Destination()
 		}
 	}
 	if opts.DryRun {
@@ -116,27 +123,6 @@ func mayRecover(dir string, self id.ID, shards []replica.ShardSurvey) error {
 		return fmt.Errorf("%s lacks shards %s, which other nodes may have. Recover a node that has a replica of every shard, or restore a backup with parley restore: %w", dir, strings.Join(missing, ", "), replica.ErrNotAll)
 	case alone:
 		return fmt.Errorf("%s has the only replica of every shard: there is nothing to recover. Start the node as before", dir)
-	}
-	return nil
-}
-
-// notBehindBackup refuses a folder that lacks entries of the continuous backup. A recovery would make the older state
-// the latest one of the backup.
-func notBehindBackup(ctx context.Context, opts Options, shards []replica.ShardSurvey) error {
-	location := opts.Config.Backup.Destination()
-	end, until, err := backup.LogEnd(ctx, opts.Backup, opts.Store)
-	if err != nil {
-		return fmt.Errorf("the continuous backup in %s may have later changes, but cannot be read: %w. "+
-			"To continue without it, set backup.to to a new place", location, err)
-	}
-	for _, v := range shards {
-		if int(v.Shard) < len(end) && end[v.Shard].Index > v.Last {
-			return fmt.Errorf("the continuous backup in %s has changes until %s that %s lacks: "+
-				"shard %d ends with entry %d here, and with entry %d there. "+
-				"To get these changes, recover a newer folder, or run parley restore with --until latest into an empty one. "+
-				"To continue without them, set backup.to to a new place",
-				location, backup.TimeText(until), opts.Config.Data, v.Shard, v.Last, end[v.Shard].Index)
-		}
 	}
 	return nil
 }
