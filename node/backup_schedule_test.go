@@ -163,6 +163,29 @@ func TestASingleNodeKeepsSevenBackupsOfItsOwn(t *testing.T) {
 	}
 }
 
+func TestBackupsThatDisappearAreNoticed(t *testing.T) {
+	to := filepath.Join(t.TempDir(), "share")
+	r := newBackupRig(t, func(c *config.Config) { c.Backup.To, c.Backup.Keep = to, 1 })
+	r.must(r.schedule.checkPresent(t.Context()))
+	r.must(r.after(0))
+	r.must(r.after(day)) // removes the first backup
+	r.must(r.schedule.checkPresent(t.Context()))
+
+	lost := r.backups()[0]
+	wantLost := func(when string) {
+		t.Helper()
+		if err := r.schedule.checkPresent(t.Context()); err == nil || !strings.Contains(err.Error(), lost) {
+			t.Errorf("%s: %v", when, err)
+		}
+	}
+	r.must(os.RemoveAll(to))
+	wantLost("without the destination")
+	r.must(r.after(day))
+	wantLost("after a backup into the empty destination")
+	r.must(r.schedule.client.Forget(t.Context(), lost))
+	r.must(r.schedule.checkPresent(t.Context()))
+}
+
 func TestALocalBackupDoesNotFillTheDisk(t *testing.T) {
 	r := newBackupRig(t, func(*config.Config) {})
 	r.must(r.after(localBackupsAfter))

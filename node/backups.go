@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
 	"sync"
@@ -31,6 +30,7 @@ type polling struct{ interval, longestRetry time.Duration }
 var (
 	backupPoll   = polling{5 * time.Second, 10 * time.Minute}
 	erasuresPoll = polling{15 * time.Second, 30 * time.Second} // a restore brings back what the list lacks
+	presencePoll = polling{15 * time.Second, time.Minute}
 
 	// With a continuous backup, a gap is soon followed by a full backup, and the list of erasures is as current as the log.
 	continuousBackupPoll   = polling{time.Second, time.Minute}
@@ -91,6 +91,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	}
 	running.Go(func() { s.repeat(ctx, backups, s.backUp, "the scheduled backup has failed") })
 	running.Go(func() { s.repeat(ctx, backups, s.countMissing, "the newest backup cannot be read") })
+	running.Go(func() { s.repeat(ctx, presencePoll, s.checkPresent, "recent backups cannot be found") })
 	running.Go(func() {
 		s.repeat(ctx, lists, s.saveErasures, "the list of erasures beside the backups cannot be updated")
 	})
@@ -275,42 +276,6 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 	if made.RecordErr == nil { // otherwise the next call records the backup
 		s.done = due
 	}
-	return nil
-}
-
-// countMissing shows in the status that the newest backup in the destination lacks attachments. It reads the
-// number from the destination, because another node or an earlier process may have made that backup.
-func (s *backupSchedule) countMissing(ctx context.Context) error {
-	const lacks = "the newest backup lacks attachments that no node has"
-	head, err := s.node.registerHead(ctx)
-	if err != nil {
-		return nil // the register is unavailable only while its shard has no leader
-	}
-	var newest *era.Backup
-	for _, b := range head.GetBackups() {
-		r := admin.BackupRecord{Name: b.Name, Path: b.Path}
-		if !b.Log && r.Finished() && r.In(s.opts.To) && b.At >= newest.GetAt() {
-			newest = b
-		}
-	}
-	if newest == nil || newest.Name == s.counted {
-		return nil
-	}
-	missing, err := backup.CountMissing(ctx, s.opts.To, newest.Name)
-	if errors.Is(err, fs.ErrNotExist) { // a share may not be mounted yet, so look again
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	s.counted = newest.Name
-	if missing == 0 {
-		s.failures.Delete(lacks)
-		return nil
-	}
-	advice := fmt.Errorf("%d. Copy older backups before they are removed. parley backup verify names the files", missing)
-	s.node.log.Warn(lacks, "err", advice)
-	s.failures.Store(lacks, advice)
 	return nil
 }
 

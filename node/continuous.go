@@ -100,5 +100,5 @@ func (s *backupSchedule) destinationNote() string {
 		return ""
 	}
 	return "backups have disappeared from backup.to. A new one was begun at " + lost.UTC().Format(time.RFC3339) +
-		". Check that it is mounted, and that nothing else removes files there. This warning ends after an hour"
+		". Check that it is mounted, and that nothing else removes files there. This warning lasts an hour at most"
 }
