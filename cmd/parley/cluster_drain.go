@@ -30,11 +30,19 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 	if c.Undo {
 		return c.undo(ctx, s)
 	}
+	status, err := c.status(ctx)
+	if err != nil {
+		return err
+	}
+	if c.isOnlyNode(status) {
+		fmt.Fprintf(s.Out, "it is not safe to stop it: %s is the only node, and no other can take over. "+
+			"It was not drained. To stop it despite the outage, stop it without a drain\n", c.Node)
+		return errDiffers
+	}
 	if err := c.call(ctx, http.MethodPost, "/cluster/drain", admin.DrainRequest{Node: c.Node}, nil); err != nil {
 		return err
 	}
-	status, err := c.awaitHandOver(ctx, s)
-	if err != nil {
+	if status, err = c.awaitHandOver(ctx, s); err != nil {
 		return err
 	}
 	if c.risk(status) != "" { // a new leader may not have heard from its followers yet
@@ -54,6 +62,13 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 func (c *drainCmd) status(ctx context.Context) (status rebalancer.Status, err error) {
 	err = c.call(ctx, http.MethodGet, "/cluster", nil, &status)
 	return status, err
+}
+
+func (c *drainCmd) isOnlyNode(status rebalancer.Status) bool {
+	_, found := c.nodeIn(status)
+	return found && !slices.ContainsFunc(status.Nodes, func(n rebalancer.NodeStatus) bool {
+		return n.Name != c.Node && n.State != "replaced"
+	})
 }
 
 // awaitHandOver prints how many shards the node leads, and returns the first status in which it leads none.
@@ -78,7 +93,8 @@ func (c *drainCmd) awaitHandOver(ctx context.Context, s streams) (rebalancer.Sta
 			return status, fmt.Errorf(text, c.Node, c.Within)
 		default:
 			return status, fmt.Errorf("%s still leads %d shards after %s: check with parley cluster status "+
-				"that another node has up-to-date replicas", c.Node, left, c.Within)
+				"that another node has up-to-date replicas. It refuses clients until you run this command with --undo",
+				c.Node, left, c.Within)
 		}
 	}
 }
@@ -134,12 +150,12 @@ func (c *drainCmd) undo(ctx context.Context, s streams) error {
 	}
 	switch n, _ := c.nodeIn(status); {
 	case n.Degraded == "" || n.Recovering:
-		fmt.Fprintln(s.Out, c.Node, "leads again")
+		fmt.Fprintln(s.Out, c.Node, "is no longer drained")
 	case n.Degraded == member.DiskFull:
 		fmt.Fprintln(s.Out, c.Node, "is still degraded: disk full. It returns by itself when there is free space")
 		return errDiffers
 	default:
-		fmt.Fprintln(s.Out, c.Node, "leads again, but may drain itself if its fault lasts:", n.Describe())
+		fmt.Fprintln(s.Out, c.Node, "is no longer drained, but may drain itself if its fault lasts:", n.Describe())
 	}
 	return nil
 }

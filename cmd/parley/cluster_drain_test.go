@@ -39,15 +39,21 @@ func TestDrainReportsItsResult(t *testing.T) {
 		{name: "a silent node", other: rebalancer.NodeStatus{Name: "c", Silent: true}, want: "c does not answer", code: 3},
 		{name: "two at once", other: drainedIn("y"), want: "c is drained too", code: 3},
 		{name: "a whole zone", other: drainedIn("x"), want: "it can be stopped now"},
-		{name: "undo", undo: true, want: "b leads again\n"},
+		{name: "undo", undo: true, want: "b is no longer drained\n"},
 		{name: "undo while full", undo: true, health: member.Health{Degraded: member.DiskFull}, want: "disk full", code: 3},
 		{name: "undo while slow", undo: true, health: member.Health{Degraded: member.DiskSlow}, want: "if its fault lasts: disk slow"},
-		{name: "undo while recovering", undo: true, health: member.Health{Degraded: member.DiskFull, Recovering: true}, want: "b leads again\n"},
+		{name: "undo while recovering", undo: true, health: member.Health{Degraded: member.DiskFull, Recovering: true}, want: "b is no longer drained\n"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
+			ordered := tt.undo
 			ops := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 				if r.Method != http.MethodGet {
+					ordered = true
+					return
+				}
+				if !ordered {
+					_ = writeJSON(w, rebalancer.Status{Nodes: []rebalancer.NodeStatus{{Name: "a"}, {Name: "b"}}})
 					return
 				}
 				status := rebalancer.Status{Safe: len(tt.reasons) == 0, Nodes: []rebalancer.NodeStatus{

@@ -90,6 +90,10 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	if c.JSON {
 		return writeJSON(s.Out, r)
 	}
+	if opts.Backup == nil && c.DryRun {
+		fmt.Fprintln(s.Out, "These settings name no continuous backup. If the cluster had one, give its settings with "+
+			"--config, so that the folder is compared with it.")
+	}
 	return printRecovery(s.Out, &r)
 }
 
@@ -148,7 +152,7 @@ acknowledged without this node is lost with them.
 		fmt.Fprintf(w, "Nothing was changed. With --yes this node continues alone, and %s can never rejoin with their data. Copy %s first.\n", others, r.Data)
 		return nil
 	}
-	fmt.Fprintf(w, `Done: this node is the cluster now. Start it with the same arguments as before, including --name and --keys.
+	fmt.Fprintf(w, `Done: this node is the cluster now. Start it as before, with --name and --keys, but without --join "".
 Then add nodes with empty data folders, the keys of this cluster, and --join with the address of this node.
 %s are refused from now on. Empty their data folders before you start them again: two of them that cannot reach this node would
 otherwise continue the old cluster.
