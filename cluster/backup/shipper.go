@@ -84,7 +84,7 @@ type Shipper struct {
 		checked    time.Time // when that backup was last seen
 		lost       time.Time // when such a backup was last found to be gone; zero: never
 		wanted     Anchor    // the earliest anchor of the backup that has to follow a gap; zero: none has to
-		gapBackup  time.Time // when such a backup was last finished
+		gapBackup  time.Time // the time of the last such backup
 		note       cut.Note  // what is stored, as this node or the last leader knew it
 		restorable time.Time // the newest moment that can be restored, by this node's clock; zero: unknown
 	}

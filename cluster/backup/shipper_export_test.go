@@ -66,4 +66,4 @@ func (l *ShippedLog) add(ctx context.Context, d Destination, keys Identities, na
 }
 
 // WantBackup does what a gap does in which the centre has worked.
-func (s *Shipper) WantBackup() { s.wantBackup() }
+func (s *Shipper) WantBackup() { s.wantBackup(*s.Anchor()) }

@@ -2,10 +2,12 @@ package backup
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"parley/cluster/journal"
 	"parley/engine/event"
+	"parley/internal/objectstore"
 )
 
 // gapBackupEvery is the shortest time between two backups that a node makes for gaps. An overloaded cluster has one
@@ -40,11 +42,28 @@ func hasEventBetween(runs []journal.Run, from, to time.Time) (found bool) {
 	return found
 }
 
-// wantBackup makes NeedsBackup true until a backup has begun after this call.
-func (s *Shipper) wantBackup() {
+// gapKey returns the key of the empty object that marks a segment as the end of a busy gap. The mark is for the next
+// leader, which may take over before the full backup is made.
+func (l LogName) gapKey(seq uint64) string { return fmt.Sprintf("%s/%010d.gap", l.folderOf(seq), seq) }
+
+// resumeWantedBackup asks for the backup that follows the last marked gap among the newest segments.
+func (w *logWriter) resumeWantedBackup(ctx context.Context) error {
+	marks := map[string]bool{}
+	err := w.opts.To.Walk(ctx, w.log.folderOf(w.seq), func(o objectstore.Object) { marks[o.Key] = true })
+	for seq := w.seq; seq > 0 && seq/folderSegments == w.seq/folderSegments; seq-- {
+		if marks[w.log.gapKey(seq)] {
+			w.wantBackup(Anchor{Log: w.log, Segment: seq + 1})
+			break
+		}
+	}
+	return err
+}
+
+// wantBackup makes NeedsBackup true until there is a backup with this anchor or a later one.
+func (s *Shipper) wantBackup(from Anchor) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.mu.wanted = s.mu.next
+	s.mu.wanted = from
 }
 
 // lacksWantedBackup reports whether the backup that wantBackup has asked for is missing and due.
@@ -64,7 +83,7 @@ func (s *Shipper) lacksWantedBackup(ctx context.Context) (bool, error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.mu.gapBackup = s.opts.Now()
+	s.mu.gapBackup = made.At
 	if s.mu.wanted == wanted {
 		s.mu.wanted = Anchor{}
 	}

@@ -73,7 +73,14 @@ func TestGapAfterARestartIsLoggedAndABusyOneNeedsABackup(t *testing.T) {
 				time.Sleep(3 * time.Second)
 				s.wantAge(0, 5*time.Second) // the log needs no backup to be restored
 				if busy {
+					s.moveLeader(0) // the next leader has to make the backup
+					time.Sleep(3 * time.Second)
 					s.backUp()
+					s.moveLeader(0)
+					time.Sleep(3 * time.Second)
+					if needed, err := s.shippers[s.leader(0)].NeedsBackup(t.Context()); needed || err != nil {
+						t.Fatalf("a further backup is needed: %v, %v", needed, err)
+					}
 				}
 				s.stop()
 				logged := s.logged.String()

@@ -73,6 +73,9 @@ func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
 		return nil, err
 	}
 	w.end, w.at, w.seq = head.end, last.at, last.seq
+	if err := w.resumeWantedBackup(ctx); err != nil {
+		return nil, err
+	}
 	if n := s.note(); slices.Equal(n.Stored, w.end) && n.Current.After(w.at) { // the centre was idle under the last leader
 		w.queue.add(queuedCut{since: w.at, at: n.Current, end: w.end})
 		w.at = n.Current
@@ -170,7 +173,7 @@ func (w *logWriter) storeAll(ctx context.Context) {
 			return
 		}
 		for failures, done := 0, make([]bool, len(s.files)); ; failures++ {
-			if err = w.store(ctx, s, done); err == nil {
+			if err = w.store(ctx, s, done, cuts[0].endsBusyGap); err == nil {
 				break
 			}
 			if w.report(err); w.opts.Host.Term(0) != w.term || !backoff.Sleep(ctx, backoff.Delay(retryAfter, time.Second, failures)) {
@@ -182,9 +185,10 @@ func (w *logWriter) storeAll(ctx context.Context) {
 				w.opts.Logger.Warn("the continuous backup has written changes late; the destination was slow or down", "late", late)
 			})
 		}
-		w.setNext(Anchor{Log: w.log, Segment: w.seq + 1})
+		next := Anchor{Log: w.log, Segment: w.seq + 1}
+		w.setNext(next)
 		if cuts[0].endsBusyGap { // a cut after a gap begins a segment
-			w.wantBackup()
+			w.wantBackup(next)
 		}
 		w.stored(s.end, cuts[len(cuts)-1].at)
 		w.queue.drop(len(cuts))
@@ -218,7 +222,7 @@ func (w *logWriter) newSegment(cuts []queuedCut) (*segment, error) {
 }
 
 // store writes the attachments of a segment that are not done yet, and then the segment.
-func (w *logWriter) store(ctx context.Context, s *segment, done []bool) error {
+func (w *logWriter) store(ctx context.Context, s *segment, done []bool, endsBusyGap bool) error {
 	name := segmentName{seq: w.seq, since: s.cuts[0].since, at: s.cuts[len(s.cuts)-1].at}
 	if w.seq == 1 {
 		if err := w.opts.Begin(ctx, w.log, name.since); err != nil {
@@ -233,6 +237,11 @@ func (w *logWriter) store(ctx context.Context, s *segment, done []bool) error {
 		return err
 	}); err != nil {
 		return err
+	}
+	if endsBusyGap {
+		if err := w.opts.To.Put(ctx, w.log.gapKey(w.seq), nil); err != nil {
+			return err
+		}
 	}
 	data, err := s.encode(w.opts.Recipients)
 	if err != nil {
