@@ -37,6 +37,8 @@ var (
 	continuousErasuresPoll = polling{2 * time.Second, 4 * time.Second}
 )
 
+const backupFailure = "the scheduled backup has failed"
+
 // backupSchedule makes the backups that the settings backup.* ask for, as a client of the node's own operations port. It runs on
 // every node, and acts on the one that leads shard 0. See cluster/backup/DESIGN.md.
 type backupSchedule struct {
@@ -89,7 +91,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 		backups, lists, stopShipper = continuousBackupPoll, continuousErasuresPoll, s.startShipper(r)
 		running.Go(func() { s.repeat(ctx, backupPoll, s.keepLogOpen, "the stored log cannot be recorded for receipts") })
 	}
-	running.Go(func() { s.repeat(ctx, backups, s.backUp, "the scheduled backup has failed") })
+	running.Go(func() { s.repeat(ctx, backups, s.backUp, backupFailure) })
 	running.Go(func() { s.repeat(ctx, backups, s.countMissing, "the newest backup cannot be read") })
 	running.Go(func() { s.repeat(ctx, presencePoll, s.checkPresent, "recent backups cannot be found") })
 	running.Go(func() {
@@ -221,6 +223,10 @@ func (s *backupSchedule) note() string {
 		all = append(all, fmt.Sprintf("%s: %v", failure, err))
 	}
 	slices.Sort(all)
+	// The summary of the status shows only the first failure.
+	if i := slices.IndexFunc(all, func(text string) bool { return strings.HasPrefix(text, backupFailure) }); i > 0 {
+		all[0], all[i] = all[i], all[0]
+	}
 	return strings.Join(all, "; ")
 }
 
