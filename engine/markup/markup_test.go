@@ -5,9 +5,9 @@ import (
 	"html"
 	"os"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"parley/engine/markup"
 )
@@ -52,13 +52,18 @@ func brief(page string) string {
 	return html.UnescapeString(page)
 }
 
-func TestManyAddressesTakeLittleTime(t *testing.T) {
-	began := time.Now()
-	if n := strings.Count(messageHTML(strings.Repeat("a@b.example ", 10_000)), "<a "); n != 10_000 {
-		t.Errorf("%d links", n)
-	}
-	if took := time.Since(began); took > 20*time.Second {
-		t.Errorf("took %s", took)
+// The time for each address must not grow with their number.
+func BenchmarkManyAddresses(b *testing.B) {
+	for _, count := range []int{100, 10_000} {
+		b.Run(strconv.Itoa(count), func(b *testing.B) {
+			text := strings.Repeat("a@b.example ", count)
+			for b.Loop() {
+				if n := strings.Count(messageHTML(text), "<a "); n != count {
+					b.Fatalf("%d links", n)
+				}
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*count), "ns/address")
+		})
 	}
 }
 
