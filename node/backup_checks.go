@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"strings"
 
 	"parley/cluster/backup"
 	"parley/engine/msg/era"
@@ -15,7 +14,7 @@ import (
 )
 
 // newestBackups returns the names of the last finished backups that the cluster has recorded for the destination,
-// newest first. It returns none while the register is unavailable, which is only while its shard has no leader.
+// newest first. It returns none while the register does not answer.
 func (s *backupSchedule) newestBackups(ctx context.Context, most int) (names []string) {
 	head, _ := s.node.registerHead(ctx)
 	all := slices.Clone(head.GetBackups())
@@ -33,21 +32,25 @@ func (s *backupSchedule) newestBackups(ctx context.Context, most int) (names []s
 // prove nothing, because it may have gone to the empty mount point of a share. Older ones may have been removed by the
 // rules of a bucket.
 func (s *backupSchedule) checkPresent(ctx context.Context) error {
-	newest := s.newestBackups(ctx, 2)
-	if len(newest) == 0 {
+	if s.opts.Automatic && !s.node.backsUpLocally() { // the local backups are on the node that was alone
 		return nil
 	}
-	present, err := s.opts.To.Folders(ctx, "")
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("their destination cannot be read: %w", err)
+	for _, name := range s.newestBackups(ctx, 2) {
+		// A restored centre knows backups of its predecessor, which may have removed them since.
+		if !backup.IsNameOf(name, s.node.replicas.ClusterID().String()) {
+			continue
+		}
+		_, err := backup.ReadIn(ctx, s.opts.To, name)
+		if errors.Is(err, backup.ErrForeign) {
+			return fmt.Errorf("%s is missing. Check that its destination is mounted, and that nothing else removes "+
+				"files there. If you have destroyed the backup, report that with parley backup forget",
+				backup.Location(s.opts.To, name))
+		}
+		if err != nil {
+			return err
+		}
 	}
-	absent := slices.DeleteFunc(newest, func(name string) bool { return slices.Contains(present, name) })
-	if len(absent) == 0 {
-		return nil
-	}
-	return fmt.Errorf("%s lacks %s. Check that it is mounted, and that nothing else removes files there. "+
-		"If you have destroyed a backup, report that with parley backup forget",
-		backup.Location(s.opts.To, ""), strings.Join(absent, " and "))
+	return nil
 }
 
 // countMissing shows in the status that the newest backup in the destination lacks attachments. It reads the

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"log/slog"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -183,6 +184,17 @@ func TestBackupsThatDisappearAreNoticed(t *testing.T) {
 	r.must(r.after(day))
 	wantLost("after a backup into the empty destination")
 	r.must(r.schedule.client.Forget(t.Context(), lost))
+	r.must(r.schedule.checkPresent(t.Context()))
+}
+
+func TestBackupsOfAPredecessorAreNotMissed(t *testing.T) {
+	r := newBackupRig(t, func(c *config.Config) { c.Backup.To = t.TempDir() })
+	name := backup.Name(time.Now(), "0123abcd")
+	record := admin.BackupRecord{Name: name, At: time.Now(), Path: "a:" + backup.Location(r.schedule.opts.To, name)}
+	r.must(r.schedule.client.Call(t.Context(), http.MethodPost, "/backups", record, nil))
+	if known := r.schedule.newestBackups(t.Context(), 2); !slices.Equal(known, []string{name}) {
+		t.Fatalf("the cluster knows %q", known)
+	}
 	r.must(r.schedule.checkPresent(t.Context()))
 }
 

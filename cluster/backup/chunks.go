@@ -144,8 +144,8 @@ func Name(began time.Time, cluster string) string {
 	return "parley-" + began.UTC().Format(nameTime) + "-" + cluster[:min(8, len(cluster))]
 }
 
-// isNameOf reports whether Name returns this name for the cluster.
-func isNameOf(name, cluster string) bool {
+// IsNameOf reports whether Name returns this name for the cluster.
+func IsNameOf(name, cluster string) bool {
 	stamp, _, _ := strings.Cut(strings.TrimPrefix(name, "parley-"), "-")
 	at, err := time.Parse(nameTime, stamp)
 	return err == nil && Name(at, cluster) == name

@@ -48,7 +48,7 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 	}
 	for _, e := range slices.Backward(all) {
 		switch {
-		case !isNameOf(e.Name, r.Cluster) || e.Name == r.Newest || e.State == Damaged || e.State == Newer:
+		case !IsNameOf(e.Name, r.Cluster) || e.Name == r.Newest || e.State == Damaged || e.State == Newer:
 			kept = append(kept, e)
 		case e.State == Part:
 			unwanted = append(unwanted, e.Name)

@@ -67,7 +67,7 @@ func (l *Lock) readLogs(ctx context.Context, r Retention, backups []Entry) (*log
 			return nil, err
 		case a != nil:
 			p.anchors[e.Name] = a
-			if e.State == Whole && isNameOf(e.Name, r.Cluster) {
+			if e.State == Whole && IsNameOf(e.Name, r.Cluster) {
 				p.bases[a.Log] = e.Name
 			}
 		}

@@ -14,7 +14,7 @@ func newestAnchor(ctx context.Context, d Destination, source string, wanted func
 		return nil, err
 	}
 	for _, name := range slices.Backward(names) {
-		if !isNameOf(name, source) {
+		if !IsNameOf(name, source) {
 			continue
 		}
 		a, err := readAnchor(ctx, d, name)
