@@ -179,12 +179,11 @@ test('in notes to a colleague: invitations, transfers and mentions', async () =>
     await admin.call('leave', { conv, agent });
   }
   for (const text of packed(9000, 40)) await admin.call('note', { conv, text: `@${agent} ${text}` });
-  await admin.call('note', { conv, text: `@${agent} The last note` });
+  const { seq } = await admin.call('note', { conv, text: `@${agent} The last note` });
   await jonas.page.getByRole('link', { name: /^Waiting for you/ }).click();
   await jonas.page
     .getByRole('region', { name: 'Waiting for you' })
-    .getByRole('link', { name: /mention/i })
-    .first()
+    .locator(`a[href$="&seq=${seq}"]`) // until the last mention has arrived, the link leads to an earlier note
     .click();
   await jonas.page.locator('.log .nt', { hasText: 'The last note' }).waitFor();
   await readAll(jonas);
